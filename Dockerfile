@@ -30,13 +30,15 @@ COPY payment-service payment-service
 COPY saga-orchestrator saga-orchestrator
 COPY notification-service notification-service
 COPY outbox-relay outbox-relay
+COPY order-insights order-insights
+COPY connect-worker connect-worker
 COPY runner runner
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    mvn package --also-make --projects order-service,inventory-service,payment-service,saga-orchestrator,notification-service,outbox-relay,runner
+    mvn package --also-make --projects order-service,inventory-service,payment-service,saga-orchestrator,notification-service,outbox-relay,order-insights,connect-worker,runner
 # What changes rarely and is large in layers of its own: libraries that all services have, one service's libraries.
 RUN <<END
     set -eu
-    services="order-service inventory-service payment-service saga-orchestrator notification-service outbox-relay"
+    services="order-service inventory-service payment-service saga-orchestrator notification-service outbox-relay order-insights"
     for service in $services; do
         java -Djarmode=tools -jar "$service/target/$service.jar" extract --layers --destination "/layers/$service"
         mv "/layers/$service/application/$service.jar" "/layers/$service/application/service.jar"
@@ -45,11 +47,12 @@ RUN <<END
     for library in /layers/order-service/dependencies/lib/*; do
         name=$(basename "$library")
         users=$(ls /layers/*/dependencies/lib/"$name" | wc -l)
-        if [ "$users" = 6 ]; then
+        if [ "$users" = "$(echo $services | wc -w)" ]; then
             cp -p "$library" /layers/shared/lib/
             rm /layers/*/dependencies/lib/"$name"
         fi
     done
+    java -Djarmode=tools -jar connect-worker/target/connect-worker.jar extract --destination /layers/connect-worker
     mkdir -p /layers/runner/lib
     cp -p runner/target/runner.jar /layers/runner/
     cp -p runner/target/lib/files-* runner/target/lib/jackson-* runner/target/lib/kafka-* runner/target/lib/picocli-* runner/target/lib/postgresql-* runner/target/lib/slf4j-* /layers/runner/lib/
@@ -89,13 +92,22 @@ ENV HIGHWATER_HEAP=256m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080 \
 EXPOSE 8080
 ENTRYPOINT ["start", "service"]
 
+FROM runtime AS connect-worker
+COPY infrastructure/java/service.options java.options
+COPY --from=build-services /layers/connect-worker/ ./
+USER 10001
+ENV HIGHWATER_HEAP=256m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080
+EXPOSE 8080
+ENTRYPOINT ["start", "connect-worker"]
+
 # Demo, load test and cluster check, for machines that have only Docker.
 FROM runtime AS runner
 COPY --from=build-services /layers/runner/ ./
 # An empty volume takes its owner from the folder that it is mounted on.
 RUN install --directory --owner=10001 --group=10001 --mode=700 /secrets && cd /secrets \
     && install --directory --owner=10001 --group=10001 --mode=700 broker redis order-service inventory-service \
-        payment-service saga-orchestrator notification-service notification-dead-letter-worker outbox-relay
+        payment-service saga-orchestrator notification-service notification-dead-letter-worker outbox-relay \
+        order-insights connect-worker
 USER 10001
 ENTRYPOINT ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m", "-jar", "runner.jar"]
 CMD ["--help"]

@@ -3,6 +3,7 @@
 #   with Prometheus and Grafana:      docker compose --profile observability up --build --wait
 #   with both:                        docker compose --profile kafka-observability up --build --wait
 #   with TLS, logins and rights:      docker compose --profile secure up --build --wait
+#   with Kafka Connect:               docker compose --profile connect up --build --wait
 # ./highwater up runs the same processes without containers. Shared settings are in .env (ports, heap sizes) and in
 # infrastructure/ (options of the JVM, PostgreSQL and Redis). Manual: infrastructure/docker/README.md
 name: highwater
@@ -33,7 +34,7 @@ x-after-secrets: &after-secrets
 
 x-broker: &broker
   <<: *confined
-  profiles: [bundled-broker, observability, secure]
+  profiles: [bundled-broker, observability, secure, connect]
   depends_on: *after-secrets
   image: highwater/broker
   # All brokers share this name, so a client can connect while one of them is down.
@@ -277,6 +278,37 @@ services:
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_OUTBOX_RELAY}:8080"]
     mem_limit: 512m
 
+  order-insights:
+    <<: *service
+    image: highwater/order-insights
+    build: {context: ., target: service, args: {SERVICE: order-insights}}
+    environment:
+      <<: *environment
+      HIGHWATER_HEAP: ${HIGHWATER_HEAP_ORDER_INSIGHTS}
+      HIGHWATER_DATA: /data
+      HIGHWATER_INSIGHTS_STATE_DIRECTORY: /data
+    volumes: ["insights:/data", "secrets-order-insights:/secrets/service:ro"]
+    ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_ORDER_INSIGHTS}:8080"]
+
+  connect-worker:
+    <<: *service
+    profiles: [connect]
+    image: highwater/connect-worker
+    build: {context: ., target: connect-worker}
+    environment:
+      <<: *environment
+      HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONNECT_WORKER}
+      HIGHWATER_DATA: /data
+      HIGHWATER_CONNECT_DATA_DIRECTORY: /data
+      HIGHWATER_CONNECT_SECRETS: /secrets/service
+      HIGHWATER_CONNECT_OUTBOX_MODE:
+    volumes: ["connect:/data", "secrets-connect-worker:/secrets/service:ro"]
+    # Its REST API runs any connector, so other machines never reach it.
+    ports: ["127.0.0.1:${HIGHWATER_PORT_CONNECT_WORKER}:8080"]
+    healthcheck:
+      <<: *patience
+      test: [CMD, is-healthy, "8080", /health]
+
   prometheus:
     <<: *confined
     profiles: [observability, kafka-observability]
@@ -332,6 +364,8 @@ services:
       - secrets-notification-service:/secrets/notification-service
       - secrets-notification-dead-letter-worker:/secrets/notification-dead-letter-worker
       - secrets-outbox-relay:/secrets/outbox-relay
+      - secrets-order-insights:/secrets/order-insights
+      - secrets-connect-worker:/secrets/connect-worker
 
   # Creates the users and their rights in PostgreSQL and the brokers, and ends.
   users:
@@ -367,6 +401,8 @@ volumes:
   broker-3:
   kafka:
   relay:
+  insights:
+  connect:
   prometheus:
   grafana:
   secrets:
@@ -379,6 +415,8 @@ volumes:
   secrets-notification-service:
   secrets-notification-dead-letter-worker:
   secrets-outbox-relay:
+  secrets-order-insights:
+  secrets-connect-worker:
 
 configs:
   broker: {file: ./infrastructure/docker/broker.properties}

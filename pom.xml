@@ -25,6 +25,8 @@
     <module>saga-orchestrator</module>
     <module>notification-service</module>
     <module>outbox-relay</module>
+    <module>order-insights</module>
+    <module>connect-worker</module>
     <module>examples/loyalty-service</module>
     <module>runner</module>
     <module>system-tests</module>

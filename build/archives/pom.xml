@@ -70,6 +70,20 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>order-insights</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>connect-worker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>runner</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -82,6 +82,9 @@ class AccessIT {
         "notification-service, GET /providers/SMS/messages",
         "inventory-service, PUT /stock/book",
         "payment-service, PUT /customers/alice/credit",
+        "order-insights, GET /insights",
+        "order-insights, GET /insights/customers/bob/open-orders",
+        "order-insights, POST /insights/rebuild",
         "outbox-relay, POST /actuator/relay/orders"
     })
     void operatorRoutesNeedAnOperator(String service, String route) throws Exception {

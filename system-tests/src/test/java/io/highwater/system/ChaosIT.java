@@ -55,5 +55,6 @@ class ChaosIT {
                 .allSatisfy(part ->
                         assertThat(report).as("%s was killed", part).containsPattern("(?m)^%s +[1-9]".formatted(part)));
         assertThat(report).as("every order was decided in time").doesNotContain("TIMED_OUT");
+        new Insights(platform).assertAgreeWithTheOrderDatabase();
     }
 }

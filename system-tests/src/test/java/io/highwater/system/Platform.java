@@ -1,6 +1,7 @@
 package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +85,6 @@ final class Platform implements AutoCloseable {
         return cluster;
     }
 
-    /// Where its brokers are, for clients on this machine.
     /// Client properties with every right.
     Map<String, Object> kafka() {
         return directory().kafkaClient(directory().ports());
@@ -92,6 +94,32 @@ final class Platform implements AutoCloseable {
     Connection database(String name) throws SQLException {
         return DriverManager.getConnection(
                 databaseUrl(name), directory().secrets().postgresLogin());
+    }
+
+    /// Each with spaces between its columns.
+    List<String> rows(String database, String query) throws SQLException {
+        try (var connection = database(database);
+                var statement = connection.createStatement();
+                var result = statement.executeQuery(query)) {
+            var rows = new ArrayList<String>();
+            while (result.next()) {
+                var row = new StringJoiner(" ");
+                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                    row.add(result.getString(column));
+                }
+                rows.add(row.toString());
+            }
+            return rows;
+        }
+    }
+
+    /// With kill -9, as soon as the part runs.
+    void kill(String part) {
+        ProcessHandle process = await().atMost(Duration.ofMinutes(1))
+                .until(() -> directory().process(part), Optional::isPresent)
+                .orElseThrow();
+        process.destroyForcibly();
+        process.onExit().join();
     }
 
     String databaseUrl(String name) {
@@ -142,6 +170,7 @@ final class Platform implements AutoCloseable {
                         "up",
                         "--detach",
                         "--secure=" + isSecure,
+                        "--connect=" + Boolean.getBoolean("platform.connect"),
                         "--no-class-archives",
                         "--health-timeout",
                         HEALTH_TIMEOUT_SECONDS));

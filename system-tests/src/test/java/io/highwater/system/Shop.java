@@ -29,6 +29,7 @@ record Shop(ShopClient client) {
     JsonNode awaitStatus(String order, String status) {
         return await().alias("order %s is %s".formatted(order, status))
                 .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(PlatformException.class)
                 .until(

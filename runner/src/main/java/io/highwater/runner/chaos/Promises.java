@@ -40,8 +40,14 @@ public final class Promises {
         this.topics = new Topics(cluster);
     }
 
-    /// Before the first order is placed.
+    /// Before the first order is placed. Waits for earlier orders, which would change the stock.
     public void open() throws InterruptedException {
+        var calm =
+                eventually("earlier orders end", () -> shop.hasMovingSagas() ? List.of("sagas still run") : behind());
+        if (!calm.complaints().isEmpty()) {
+            throw new PlatformException(
+                    "the platform is busy with other orders: " + String.join(", ", calm.complaints()));
+        }
         for (var sku : SKUS) {
             stockBefore.put(sku, shop.stock(sku));
         }

@@ -1,5 +1,6 @@
 package io.highwater.runner.chaos;
 
+import io.highwater.kafka.Backlog;
 import io.highwater.runner.platform.PlatformException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,12 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -62,28 +62,19 @@ final class Topics {
 
     /// Records that groups have yet to handle, by group; only those that have some.
     Map<String, Long> backlogs() throws InterruptedException {
-        try (var admin = Admin.create(cluster)) {
+        try (var admin = Admin.create(cluster);
+                var backlog = new Backlog(admin, cluster)) {
             var backlogs = new LinkedHashMap<String, Long>();
             for (var group : admin.listGroups().all().get()) {
-                var positions = new HashMap<>(admin.listConsumerGroupOffsets(group.groupId())
-                        .partitionsToOffsetAndMetadata()
-                        .get());
-                positions.values().removeIf(Objects::isNull);
-                var latest = new HashMap<TopicPartition, OffsetSpec>();
-                positions.keySet().forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-                var ends = admin.listOffsets(latest).all().get();
-                long behind = 0;
-                for (var end : ends.entrySet()) {
-                    var position = positions.get(end.getKey());
-                    behind += position == null ? 0 : end.getValue().offset() - position.offset();
-                }
+                var positions = backlog.positions(group.groupId());
+                long behind = backlog.between(positions, backlog.ends(positions.keySet()));
                 if (behind > 0) {
                     backlogs.put(group.groupId(), behind);
                 }
             }
             return backlogs;
-        } catch (ExecutionException e) {
-            throw new PlatformException("the cluster does not answer: " + e.getCause(), e);
+        } catch (ExecutionException | KafkaException e) {
+            throw new PlatformException("the cluster does not answer: " + e.getMessage(), e);
         }
     }
 

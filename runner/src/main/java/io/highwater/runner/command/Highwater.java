@@ -34,6 +34,7 @@ import picocli.CommandLine.UseDefaultConverter;
             KillCommand.class,
             BrokerCommand.class,
             RedriveCommand.class,
+            RebuildCommand.class,
             CheckCommand.class,
             MoveCommand.class,
             CopyCommand.class,
@@ -112,6 +113,10 @@ final class Highwater implements Callable<Integer> {
         return directory().isNew()
                 ? givenPorts(Ports.USUAL_BROKERS)
                 : directory().ports();
+    }
+
+    int portOffset() {
+        return portOffset;
     }
 
     String url() {

@@ -31,6 +31,11 @@ final class UpCommand extends PlatformCommand {
     private boolean secure;
 
     @Option(
+            names = "--connect",
+            description = "Also starts a Kafka Connect worker with a source and a sink: see docs/connect.md.")
+    private boolean connect;
+
+    @Option(
             names = "--brokers",
             paramLabel = "N",
             converter = WholeNumber.Brokers.class,
@@ -64,7 +69,8 @@ final class UpCommand extends PlatformCommand {
             directory.folder("run");
             directory.secrets().generatePasswords();
         }
-        var platform = new Platform(installation, directory, ports);
+        var platform = new Platform(
+                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports);
         return detach
                 ? platform.startDetached(healthTimeout.duration())
                 : platform.runInForeground(healthTimeout.duration());

@@ -113,6 +113,28 @@ public final class ShopClient {
         return items(get(Ports.NOTIFICATION, "/notifications?orderId=" + orderId));
     }
 
+    /// Whether a saga still runs or compensates.
+    public boolean hasMovingSagas() throws InterruptedException {
+        return !items(get(Ports.SAGA, "/sagas?state=RUNNING,COMPENSATING&limit=1"))
+                .isEmpty();
+    }
+
+    /// @param path below `/insights` of order-insights
+    public JsonNode insights(String path) throws InterruptedException {
+        return get(Ports.INSIGHTS, "/insights" + path);
+    }
+
+    /// Returns the number of the generation that is being built.
+    public int rebuildInsights(boolean evenIfTruncated) throws InterruptedException {
+        var request = HttpRequest.newBuilder(uri(Ports.INSIGHTS, "/insights/rebuild?force=" + evenIfTruncated))
+                .POST(BodyPublishers.noBody());
+        JsonNode answer = send(request, 202, 409);
+        if (answer.has("detail")) {
+            throw new PlatformException(answer.path("detail").asString());
+        }
+        return answer.path("generation").asInt();
+    }
+
     private static List<JsonNode> items(JsonNode page) {
         var items = new ArrayList<JsonNode>();
         (page.isArray() ? page : page.path("items")).forEach(items::add);

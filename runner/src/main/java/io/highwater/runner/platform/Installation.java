@@ -14,8 +14,15 @@ import java.util.List;
 /// time
 public record Installation(Path root, RunDirectory directory, boolean classArchives) {
     private static final String PROGRAMS = "programs";
-    private static final List<String> SERVICES =
-            List.of(Ports.ORDER, Ports.INVENTORY, Ports.PAYMENT, Ports.SAGA, Ports.NOTIFICATION, Ports.RELAY);
+    private static final List<String> SERVICES = List.of(
+            Ports.ORDER,
+            Ports.INVENTORY,
+            Ports.PAYMENT,
+            Ports.SAGA,
+            Ports.NOTIFICATION,
+            Ports.RELAY,
+            Ports.INSIGHTS,
+            Ports.CONNECT);
 
     Installation(Path root, RunDirectory directory) {
         this(root, directory, true);

@@ -57,6 +57,9 @@ final class Parts {
         var parts = new ArrayList<>(List.of(postgres(), redis()));
         parts.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
         parts.addAll(services());
+        if (ports.hasConnect()) {
+            parts.add(connectWorker());
+        }
         return List.copyOf(parts);
     }
 
@@ -72,7 +75,35 @@ final class Parts {
                         Ports.NOTIFICATION,
                         HEALTH,
                         "--highwater.notification.mode=dead-letter-worker"),
-                service(Ports.RELAY, Ports.RELAY, "/actuator/relay"));
+                service(Ports.RELAY, Ports.RELAY, "/actuator/relay"),
+                service(Ports.INSIGHTS, Ports.INSIGHTS, "/insights"));
+    }
+
+    private Part connectWorker() {
+        int port = ports.of(Ports.CONNECT);
+        Map<String, String> environment = environment(port);
+        // Its REST API runs any connector, so other machines never reach it.
+        environment.put("SERVER_ADDRESS", "127.0.0.1");
+        environment.put(
+                "HIGHWATER_CONNECT_DATA_DIRECTORY",
+                installation.directory().root().resolve("connect").toString());
+        environment.put(
+                "HIGHWATER_CONNECT_SECRETS",
+                secrets.folder().resolve(Ports.CONNECT).toString());
+        return new Part(
+                Ports.CONNECT,
+                Kind.SERVICE,
+                () -> {
+                    var command = java("service", Ports.CONNECT);
+                    command.addAll(List.of(
+                            "-jar",
+                            UnpackedJar.unpackOnce(installation.serviceJar(Ports.CONNECT))
+                                    .toString()));
+                    return command;
+                },
+                environment,
+                Health.http(port, "/health"),
+                "http://localhost:" + port + "/connectors?expand=status");
     }
 
     private PostgresServer postgresServer() {
@@ -244,6 +275,9 @@ final class Parts {
         environment.put(
                 "HIGHWATER_RELAY_DATA_DIRECTORY",
                 installation.directory().folder("relay").toString());
+        environment.put(
+                "HIGHWATER_INSIGHTS_STATE_DIRECTORY",
+                installation.directory().root().resolve("insights").toString());
         return environment;
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.runner.platform;
 
 import io.highwater.files.FileFault;
+import io.highwater.runner.postgres.ConnectSlot;
 import io.highwater.runner.postgres.DatabaseScript;
 import io.highwater.runner.secure.Tokens;
 import java.io.IOException;
@@ -232,6 +233,11 @@ public final class Platform {
             narrator.say(
                     "secured; keys and passwords are in " + directory.secrets().folder());
         }
+        if (!ports.hasConnect()
+                && ConnectSlot.drop(
+                        ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
+            narrator.say("dropped the replication slot of an earlier start with --connect");
+        }
         var services = ofKind(parts, Part.Kind.SERVICE);
         narrator.say("starting " + names(services));
         services.forEach(SupervisedPart::start);
@@ -313,7 +319,7 @@ public final class Platform {
     /// Parts whose runner was killed go on without it; a new run wants their ports and files.
     private int stopLeftOvers() {
         int count = 0;
-        for (Part part : new Parts(installation, ports).all().reversed()) {
+        for (Part part : new Parts(installation, ports.withConnect(0)).all().reversed()) {
             var process = directory.process(part.name());
             if (process.isPresent()) {
                 System.out.println("stopping " + part.name() + ", left over from an earlier run");

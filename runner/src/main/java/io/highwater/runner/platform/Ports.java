@@ -24,12 +24,26 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final String NOTIFICATION = "notification-service";
     public static final String DEAD_LETTER_WORKER = "notification-dead-letter-worker";
     public static final String RELAY = "outbox-relay";
+    public static final String INSIGHTS = "order-insights";
+
+    /// Runs only if it has a port.
+    public static final String CONNECT = "connect-worker";
 
     /// A cluster in which one may die at any time.
     public static final int USUAL_BROKERS = 3;
 
-    private static final List<String> NAMES =
-            List.of(POSTGRES, REDIS, ORDER, INVENTORY, PAYMENT, SAGA, NOTIFICATION, DEAD_LETTER_WORKER, RELAY);
+    private static final List<String> NAMES = List.of(
+            POSTGRES,
+            REDIS,
+            ORDER,
+            INVENTORY,
+            PAYMENT,
+            SAGA,
+            NOTIFICATION,
+            DEAD_LETTER_WORKER,
+            RELAY,
+            INSIGHTS,
+            CONNECT);
 
     /// The usual ports, moved by an offset, except for those that are given.
     public static Ports of(int offset, Map<String, Integer> given) {
@@ -49,7 +63,21 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 });
         var ports = new LinkedHashMap<String, Integer>();
         usual.forEach((name, port) -> ports.put(name, given.getOrDefault(name, port + offset)));
+        if (!given.containsKey(CONNECT)) {
+            ports.remove(CONNECT);
+        }
         return new Ports(ports, "");
+    }
+
+    /// The same with a Connect worker: on its usual port moved by an offset, unless it has one.
+    public Ports withConnect(int offset) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.putIfAbsent(CONNECT, SharedSettings.read(System.getenv()).port(CONNECT) + offset);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    boolean hasConnect() {
+        return byName.containsKey(CONNECT);
     }
 
     /// The names of the bundled brokers, the first one's first.

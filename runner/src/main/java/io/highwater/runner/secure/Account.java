@@ -3,6 +3,7 @@ package io.highwater.runner.secure;
 import io.highwater.runner.platform.Ports;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// What one part may do. Its name is also that of its Kafka user and of its consumer group.
 ///
-/// @param role     its user in PostgreSQL, which owns the database of that name
+/// @param role     its user in PostgreSQL, which owns the database of that name; empty for a part without one
 /// @param reads    the topics that it consumes; it may write their dead letters
 /// @param declares the topics of its outbox; it may create them, and only the relay may write them
 record Account(String part, String role, List<String> reads, List<String> declares) {
@@ -37,10 +38,20 @@ record Account(String part, String role, List<String> reads, List<String> declar
                     List.of("order_commands", "inventory_commands", "payment_commands")),
             new Account(Ports.NOTIFICATION, "notifications", List.of("orders_events"), OF_NOTIFICATIONS),
             new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of("notifications_dlq"), OF_NOTIFICATIONS),
-            new Account(Ports.RELAY, "relay", List.of(), List.of("outbox_quarantine", "__outbox_positions")));
+            new Account(Ports.RELAY, "relay", List.of(), List.of("outbox_quarantine", "__outbox_positions")),
+            new Account(Ports.INSIGHTS, "", List.of("orders_events"), List.of()),
+            new Account(Ports.CONNECT, "relay", List.of("orders_events"), List.of()));
+
+    /// Kafka Streams and Kafka Connect name their topics, groups and transactions themselves, with these prefixes.
+    private static final Map<String, String> PREFIXES =
+            Map.of(Ports.INSIGHTS, "order-insights-", Ports.CONNECT, "connect-");
+
+    static List<Account> inPostgres() {
+        return ALL.stream().filter(account -> !account.role.isEmpty()).toList();
+    }
 
     boolean isRelay() {
-        return part.equals(Ports.RELAY);
+        return role.equals("relay");
     }
 
     boolean usesRedis() {
@@ -55,7 +66,12 @@ record Account(String part, String role, List<String> reads, List<String> declar
             acls.addAll(onTopic(topic + "-dlt", AclOperation.CREATE, AclOperation.WRITE));
             acls.add(allow(new ResourcePattern(ResourceType.GROUP, part, PatternType.LITERAL), AclOperation.READ));
         }
-        if (isRelay()) {
+        if (PREFIXES.containsKey(part)) {
+            for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
+                acls.add(allow(new ResourcePattern(type, PREFIXES.get(part), PatternType.PREFIXED), AclOperation.ALL));
+            }
+        }
+        if (part.equals(Ports.RELAY)) {
             ALL.stream()
                     .flatMap(account -> account.declares.stream())
                     .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));

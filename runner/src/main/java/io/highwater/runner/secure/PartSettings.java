@@ -3,6 +3,7 @@ package io.highwater.runner.secure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.kafka.AccessSettings;
+import io.highwater.runner.platform.Ports;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -62,9 +63,14 @@ public record PartSettings(Secrets secrets, List<String> listeners) {
         if (!secrets.isSecured()) {
             return settings;
         }
-        settings.put(
-                account.isRelay() ? "highwater.relay.password" : "spring.datasource.password",
-                secrets.password("postgres." + account.role()));
+        if (!account.role().isEmpty()) {
+            settings.put(
+                    account.isRelay() ? "highwater.relay.password" : "spring.datasource.password",
+                    secrets.password("postgres." + account.role()));
+        }
+        if (account.part().equals(Ports.CONNECT)) {
+            settings.put("highwater.connect.password", secrets.password("connect"));
+        }
         if (account.usesRedis()) {
             settings.put("spring.data.redis.password", secrets.password("redis"));
         }

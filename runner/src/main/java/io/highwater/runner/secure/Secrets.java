@@ -39,8 +39,9 @@ public record Secrets(Path folder) {
     /// Generates the passwords that are missing, and keeps the others.
     public void generatePasswords() {
         var passwords = new TreeMap<>(isSecured() ? properties(PASSWORDS) : Map.<String, String>of());
-        var names = new ArrayList<>(List.of("redis", "authority", "kafka." + ADMIN, "postgres.postgres"));
-        Account.ALL.forEach(account -> names.addAll(List.of("kafka." + account.part(), "postgres." + account.role())));
+        var names = new ArrayList<>(List.of("redis", "authority", "connect", "kafka." + ADMIN, "postgres.postgres"));
+        Account.ALL.forEach(account -> names.add("kafka." + account.part()));
+        Account.inPostgres().forEach(account -> names.add("postgres." + account.role()));
         var random = new SecureRandom();
         for (String name : names) {
             var bytes = new byte[PASSWORD_BYTES];

@@ -51,7 +51,7 @@ public record Users(Secrets secrets) {
         try (var connection = connect("jdbc:postgresql://" + address + "/postgres", firstPassword);
                 var statement = connection.createStatement()) {
             setPassword(connection, "postgres");
-            for (Account account : Account.ALL) {
+            for (Account account : Account.inPostgres()) {
                 setPassword(connection, account.role());
                 if (!account.isRelay()) {
                     statement.execute("REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO relay"

@@ -35,7 +35,10 @@ class ComposeFileTest {
         file = Files.readString(CHECKOUT.resolve("docker-compose.yml"));
         Map<String, Map<String, Map<String, Object>>> content = new Yaml().load(file);
         services = content.getOrDefault("services", Map.of());
-        parts = new Parts(new Installation(CHECKOUT, new RunDirectory(data)), Ports.of(0, Map.of())).all();
+        parts = new Parts(
+                        new Installation(CHECKOUT, new RunDirectory(data)),
+                        Ports.of(0, Map.of()).withConnect(0))
+                .all();
     }
 
     @Test

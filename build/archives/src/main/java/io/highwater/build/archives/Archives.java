@@ -16,7 +16,9 @@ public final class Archives {
             "payment-service",
             "saga-orchestrator",
             "notification-service",
-            "outbox-relay");
+            "outbox-relay",
+            "order-insights",
+            "connect-worker");
 
     /// What the start script and the runner read besides the programs.
     private static final List<String> SETTINGS = List.of(

@@ -1,0 +1,37 @@
+package io.highwater.insights.model;
+
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// A histogram. Unlike percentiles, those of several partitions can be added.
+///
+/// @param buckets how many durations are at most the key, in ms, and above the key before
+public record Durations(long count, long sumMs, long maxMs, SortedMap<Long, Long> buckets) {
+    private static final int BUCKETS_PER_DOUBLING = 8;
+
+    public static Durations of(long ms) {
+        long width = Math.max(1, Long.highestOneBit(ms) / BUCKETS_PER_DOUBLING);
+        return new Durations(1, ms, ms, new TreeMap<>(Map.of(Math.ceilDiv(ms, width) * width, 1L)));
+    }
+
+    public Durations plus(Durations other) {
+        var sum = new TreeMap<>(buckets);
+        other.buckets.forEach((bound, number) -> sum.merge(bound, number, Long::sum));
+        return new Durations(count + other.count, sumMs + other.sumMs, Math.max(maxMs, other.maxMs), sum);
+    }
+
+    /// At most an eighth above the true value.
+    ///
+    /// @param percent from 1 to 100
+    public long percentileMs(int percent) {
+        long rank = Math.ceilDiv(count * percent, 100);
+        for (var bucket : buckets.entrySet()) {
+            rank -= bucket.getValue();
+            if (rank <= 0) {
+                return Math.min(maxMs, bucket.getKey());
+            }
+        }
+        return maxMs;
+    }
+}

@@ -1,0 +1,128 @@
+package io.highwater.insights.projection;
+
+import io.highwater.insights.topology.InsightsTopology;
+import io.highwater.kafka.Backlog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/// The topics and groups of the service. Each call ends within seconds. Not thread-safe.
+record Cluster(Admin admin, Backlog backlog, GenerationLog generations) implements AutoCloseable {
+    private static final int TIMEOUT_MS = 8_000;
+
+    /// Creates the topics that are missing.
+    static Cluster connect(InsightsSettings settings) throws ExecutionException, InterruptedException {
+        Map<String, Object> client = settings.client();
+        client.putAll(Map.of(
+                "default.api.timeout.ms",
+                TIMEOUT_MS,
+                "max.block.ms",
+                TIMEOUT_MS,
+                "delivery.timeout.ms",
+                TIMEOUT_MS,
+                "request.timeout.ms",
+                TIMEOUT_MS / 2));
+        var admin = Admin.create(client);
+        try {
+            createTopics(admin, settings.topics());
+            return new Cluster(admin, new Backlog(admin, client), new GenerationLog(client));
+        } catch (ExecutionException | InterruptedException | KafkaException e) {
+            admin.close(Duration.ZERO);
+            throw e;
+        }
+    }
+
+    private static void createTopics(Admin admin, InsightsSettings.NewTopics shape)
+            throws ExecutionException, InterruptedException {
+        Set<String> there = admin.listTopics().names().get();
+        var missing = Stream.of(
+                        new NewTopic(InsightsTopology.SOURCE, shape.partitions(), shape.replicationFactor()),
+                        new NewTopic(InsightsTopology.DEAD_LETTERS, 1, shape.replicationFactor()),
+                        new NewTopic(GenerationLog.TOPIC, 1, shape.replicationFactor())
+                                .configs(Map.of("retention.ms", "-1")))
+                .filter(topic -> !there.contains(topic.name()))
+                .toList();
+        for (var creation : admin.createTopics(missing).values().values()) {
+            await(creation, TopicExistsException.class);
+        }
+    }
+
+    /// Differs on a copy of the cluster, where the same records have other offsets.
+    Uuid identity() throws ExecutionException, InterruptedException {
+        return describe(GenerationLog.TOPIC).topicId();
+    }
+
+    List<TopicPartition> source() throws ExecutionException, InterruptedException {
+        return describe(InsightsTopology.SOURCE).partitions().stream()
+                .map(partition -> new TopicPartition(InsightsTopology.SOURCE, partition.partition()))
+                .toList();
+    }
+
+    /// Deletes the groups and changelogs of earlier generations. Returns false if an instance still runs one.
+    boolean deleteBefore(int generation) throws ExecutionException, InterruptedException {
+        Map<Integer, List<String>> changelogs = new TreeMap<>();
+        for (String topic : admin.listTopics().names().get()) {
+            Generation.numberIn(topic)
+                    .filter(number -> number < generation)
+                    .ifPresent(number -> changelogs
+                            .computeIfAbsent(number, _ -> new ArrayList<>())
+                            .add(topic));
+        }
+        for (var earlier : changelogs.entrySet()) {
+            try {
+                await(
+                        admin.deleteConsumerGroups(List.of(Generation.applicationId(earlier.getKey())))
+                                .all(),
+                        GroupIdNotFoundException.class);
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof GroupNotEmptyException) {
+                    return false;
+                }
+                throw e;
+            }
+            await(admin.deleteTopics(earlier.getValue()).all(), UnknownTopicOrPartitionException.class);
+        }
+        return true;
+    }
+
+    private TopicDescription describe(String topic) throws ExecutionException, InterruptedException {
+        return Objects.requireNonNull(
+                admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic));
+    }
+
+    /// @param alreadyDone the answer when another instance was faster
+    private static void await(KafkaFuture<?> change, Class<? extends KafkaException> alreadyDone)
+            throws ExecutionException, InterruptedException {
+        try {
+            change.get();
+        } catch (ExecutionException e) {
+            if (!alreadyDone.isInstance(e.getCause())) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        generations.close();
+        backlog.close();
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,150 @@
+package io.highwater.insights.projection;
+
+import io.highwater.insights.topology.InsightsTopology;
+import io.highwater.kafka.Backlog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.state.HostInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs on this instance the generations that the [GenerationLog] names, and writes there what it learns about them.
+///
+/// Not thread-safe.
+final class Generations implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
+
+    private final Cluster cluster;
+    private final GenerationLog log;
+    private final Path folder;
+    private final InsightsSettings settings;
+    private final HostInfo self;
+    private final Map<Integer, Projection> projections = new HashMap<>();
+
+    /// Of the step before. Under load no generation ever reaches the present ones.
+    private Map<TopicPartition, Long> ends = Map.of();
+
+    private int deletedBefore;
+
+    Generations(Cluster cluster, Path folder, InsightsSettings settings, HostInfo self) {
+        this.cluster = cluster;
+        this.log = cluster.generations();
+        this.folder = folder;
+        this.settings = settings;
+        this.self = self;
+    }
+
+    View step() throws ExecutionException, InterruptedException {
+        log.readToEnd();
+        List<TopicPartition> source = cluster.source();
+        // The changelogs of a generation fit only the partitions that it began with.
+        if (log.newest().filter(newest -> newest.partitions() == source.size()).isEmpty()) {
+            begin(source.size());
+        }
+        Map<TopicPartition, Long> starts = cluster.backlog().starts(source);
+        Map<TopicPartition, Long> present = cluster.backlog().ends(source);
+        ends = ends.keySet().equals(present.keySet()) ? ends : present;
+        var progress = new HashMap<Integer, Progress>();
+        for (Generation generation : wanted()) {
+            progress.put(generation.number(), run(generation, starts));
+        }
+        ends = present;
+        return new View(
+                log.serving().flatMap(serving -> running(serving, progress)),
+                log.building().flatMap(building -> running(building, progress)),
+                "");
+    }
+
+    /// Stops and deletes the generations that are over. To be called when queries have the result of [#step].
+    void tidy() throws ExecutionException, InterruptedException, IOException {
+        for (var running : Map.copyOf(projections).entrySet()) {
+            if (wanted().stream().noneMatch(generation -> generation.number() == running.getKey())) {
+                running.getValue().close();
+                projections.remove(running.getKey());
+            }
+        }
+        int serving = log.serving().map(Generation::number).orElse(0);
+        if (deletedBefore < serving && cluster.deleteBefore(serving)) {
+            StateFolder.deleteBefore(folder, serving);
+            deletedBefore = serving;
+        }
+    }
+
+    /// Returns the number of the generation that is being built, which may have begun earlier.
+    int rebuild(boolean evenIfTruncated) throws ExecutionException, InterruptedException {
+        log.readToEnd();
+        if (log.building().isEmpty()) {
+            List<TopicPartition> source = cluster.source();
+            long deleted = Backlog.distance(Map.of(), cluster.backlog().starts(source));
+            if (!evenIfTruncated
+                    && deleted > log.serving().map(Generation::missedOffsets).orElse(0L)) {
+                throw new RebuildRefusedException(
+                        "The first %s offsets of %s are deleted, so a rebuild would count fewer orders. Force it to accept that"
+                                .formatted(deleted, InsightsTopology.SOURCE));
+            }
+            begin(source.size());
+        }
+        return log.newest().orElseThrow().number();
+    }
+
+    private void begin(int partitions) throws ExecutionException, InterruptedException {
+        int number = log.newest().map(Generation::number).orElse(0) + 1;
+        boolean resized = log.newest()
+                .filter(last -> last.resized() || last.partitions() != partitions)
+                .isPresent();
+        log.write(new Generation(number, partitions, resized, false, 0));
+        LOG.atInfo()
+                .addKeyValue("generation", number)
+                .addKeyValue("partitions", partitions)
+                .log("reading the log from its beginning");
+    }
+
+    private List<Generation> wanted() {
+        return Stream.concat(log.serving().stream(), log.building().stream()).toList();
+    }
+
+    private Progress run(Generation generation, Map<TopicPartition, Long> starts)
+            throws ExecutionException, InterruptedException {
+        int number = generation.number();
+        Map<TopicPartition, Long> positions = cluster.backlog().positions(Generation.applicationId(number));
+        // Before Kafka Streams starts: it would skip the gap and leave no trace of it.
+        long missed = Backlog.distance(positions, starts);
+        if (missed > generation.missedOffsets()) {
+            log.write(generation.with(false, missed));
+        }
+        Projection projection =
+                projections.computeIfAbsent(number, _ -> new Projection(number, settings, folder, self));
+        if (generation.partitions() == starts.size()) {
+            projection.restartIfFailed();
+        }
+        Progress progress =
+                projection.progress(cluster.backlog().between(positions, ends), Backlog.distance(starts, ends));
+        if (!generation.caughtUp() && progress.state() == KafkaStreams.State.RUNNING && progress.offsetsBehind() == 0) {
+            log.write(generation.with(true, missed));
+        }
+        return progress;
+    }
+
+    /// Empty for a generation that another instance began during this step.
+    private Optional<View.Running> running(Generation generation, Map<Integer, Progress> progress) {
+        Projection projection = projections.get(generation.number());
+        Progress own = progress.get(generation.number());
+        return projection == null || own == null
+                ? Optional.empty()
+                : Optional.of(new View.Running(generation, projection.streams(), self, own));
+    }
+
+    @Override
+    public void close() {
+        projections.values().forEach(Projection::close);
+        cluster.close();
+    }
+}

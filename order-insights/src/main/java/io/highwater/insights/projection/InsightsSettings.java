@@ -1,0 +1,49 @@
+package io.highwater.insights.projection;
+
+import io.highwater.insights.topology.StateStores;
+import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.Complaint;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// @param kafka the login, as [AccessSettings] reads it
+@ConfigurationProperties("highwater")
+record InsightsSettings(
+        String bootstrapServers,
+        @DefaultValue Map<String, String> kafka,
+        @DefaultValue NewTopics topics,
+        Own insights) {
+    /// As the other services have it: whichever starts first creates the topic of the events.
+    record NewTopics(
+            @DefaultValue("6") int partitions,
+            @DefaultValue("-1") short replicationFactor) {}
+
+    /// @param step           how often progress and generations are looked at
+    /// @param advertisedHost where other instances reach this one
+    /// @param streams        properties of Kafka Streams
+    record Own(
+            String stateDirectory, Duration grace, Duration step, String advertisedHost, Map<String, String> streams) {
+        Own {
+            if (grace.isNegative() || grace.compareTo(StateStores.MINUTES_KEPT) > 0) {
+                throw new IllegalArgumentException("highwater.insights.grace must be from 0s to 7d but is " + grace);
+            }
+        }
+    }
+
+    Map<String, Object> client() {
+        var login = new HashMap<>(kafka);
+        login.values().removeIf(String::isBlank);
+        var client = new HashMap<String, Object>(AccessSettings.clientProperties(login));
+        client.put("bootstrap.servers", bootstrapServers);
+        return client;
+    }
+
+    /// What went wrong with the cluster, and what to do.
+    String explain(Throwable thrown) {
+        return Complaint.of(
+                thrown, bootstrapServers, String.valueOf(client().getOrDefault("security.protocol", "PLAINTEXT")));
+    }
+}

@@ -1,0 +1,90 @@
+package io.highwater.insights.projection;
+
+import io.highwater.insights.topology.InsightsTopology;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Properties;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.state.HostInfo;
+import org.springframework.core.NestedExceptionUtils;
+
+/// Kafka Streams for one generation on this instance. One thread calls it; [#streams] may be queried by any.
+final class Projection implements AutoCloseable {
+    private static final Duration TO_CLOSE = Duration.ofSeconds(15);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    private final int generation;
+    private final Duration grace;
+    private final Properties properties = new Properties();
+    private Restoration restoration = new Restoration();
+    private KafkaStreams streams;
+    private volatile String failure = "";
+    private volatile Instant failedAt = Instant.EPOCH;
+
+    Projection(int generation, InsightsSettings settings, Path folder, HostInfo self) {
+        this.generation = generation;
+        this.grace = settings.insights().grace();
+        properties.put(
+                StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) settings.topics().replicationFactor());
+        properties.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, BoundedRocksDb.class);
+        properties.putAll(settings.client());
+        properties.putAll(settings.insights().streams());
+        properties.put(StreamsConfig.APPLICATION_ID_CONFIG, Generation.applicationId(generation));
+        properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG, self.host() + ":" + self.port());
+        properties.put(StreamsConfig.STATE_DIR_CONFIG, folder.toString());
+        this.streams = start();
+    }
+
+    private KafkaStreams start() {
+        var started = new KafkaStreams(InsightsTopology.build(grace), properties);
+        restoration = new Restoration();
+        started.setGlobalStateRestoreListener(restoration);
+        started.setUncaughtExceptionHandler(thrown -> {
+            failedAt = Instant.now();
+            failure = NestedExceptionUtils.getMostSpecificCause(thrown).toString();
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        try {
+            started.start();
+        } catch (KafkaException e) {
+            // The start opens the stores. What cannot be opened is restored from the changelogs by the next one.
+            started.close(TO_CLOSE);
+            started.cleanUp();
+            throw e;
+        }
+        return started;
+    }
+
+    /// A new client begins at the last commit, so it also outlives what a new thread would not.
+    void restartIfFailed() {
+        if (streams.state() == KafkaStreams.State.RUNNING) {
+            failure = "";
+        } else if (streams.state().hasCompletedShutdown() && Instant.now().isAfter(failedAt.plus(AFTER_FAILURE))) {
+            streams = start();
+        }
+    }
+
+    KafkaStreams streams() {
+        return streams;
+    }
+
+    Progress progress(long offsetsBehind, long offsetsInLog) {
+        long percent = offsetsBehind == 0
+                ? 100
+                : Math.max(0, 100 - Math.ceilDiv(100 * offsetsBehind, Math.max(1, offsetsInLog)));
+        return new Progress(
+                generation, streams.state(), restoration.remainingOffsets(), offsetsBehind, percent, failure);
+    }
+
+    /// Leaves the group, so that another instance takes over at once.
+    @Override
+    public void close() {
+        streams.close(CloseOptions.timeout(TO_CLOSE)
+                .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+    }
+}

@@ -1,0 +1,81 @@
+package io.highwater.insights.projection;
+
+import io.highwater.files.FileFault;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.apache.kafka.common.Uuid;
+import org.rocksdb.NativeLibraryLoader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.FileSystemUtils;
+
+/// The state directory of one instance. It is only a cache of the changelogs, so any of it may be deleted.
+final class StateFolder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StateFolder.class);
+
+    /// Of what is in the stores.
+    private static final String VERSION = "v1";
+
+    private final Path root;
+    private final FileChannel lock;
+
+    private StateFolder(Path root, FileChannel lock) {
+        this.root = root;
+        this.lock = lock;
+    }
+
+    /// @throws InvalidConfigurationPropertyValueException when it belongs to another user or another instance
+    static StateFolder open(Path root) {
+        try {
+            var lock = FileChannel.open(
+                    Files.createDirectories(root).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (lock.tryLock() == null) {
+                lock.close();
+                throw unusable(root, "another instance uses it");
+            }
+            // In the temporary folder, each killed process would leave a copy of 15 MB.
+            NativeLibraryLoader.getInstance().loadLibrary(root.toString());
+            return new StateFolder(root, lock);
+        } catch (IOException e) {
+            throw unusable(root, FileFault.reason(root, e));
+        }
+    }
+
+    /// The folder for this version and cluster. Others are left as they are, and named in the log.
+    Path on(Uuid cluster) throws IOException {
+        Path own = Files.createDirectories(root.resolve(VERSION + "-" + cluster));
+        try (var others = Files.newDirectoryStream(root, folder -> Files.isDirectory(folder) && !folder.equals(own))) {
+            others.forEach(other -> LOG.atWarn()
+                    .addKeyValue("folder", other)
+                    .log("state of another version or cluster is not used, and can be deleted"));
+        }
+        return own;
+    }
+
+    /// @param own a result of [#on]
+    static void deleteBefore(Path own, int generation) throws IOException {
+        try (var folders = Files.newDirectoryStream(own)) {
+            for (Path folder : folders) {
+                if (Generation.numberIn(folder.getFileName().toString()).orElse(generation) < generation) {
+                    FileSystemUtils.deleteRecursively(folder);
+                }
+            }
+        }
+    }
+
+    private static InvalidConfigurationPropertyValueException unusable(Path root, String reason) {
+        return new InvalidConfigurationPropertyValueException(
+                "highwater.insights.state-directory",
+                root,
+                reason + ". Give this instance an empty directory; it restores its state from the broker");
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

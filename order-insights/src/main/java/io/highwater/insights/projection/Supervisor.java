@@ -1,0 +1,124 @@
+package io.highwater.insights.projection;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.state.HostInfo;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/// The thread that drives the [Generations]. It waits for a cluster that is away, and says so. Thread-safe.
+@Component
+public final class Supervisor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    private static final long PATIENCE_MS = 8_000;
+
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("supervisor").factory());
+    private final InsightsSettings settings;
+    private volatile View view = View.STARTING;
+    private volatile @Nullable StateFolder folder;
+    private volatile @Nullable Generations generations;
+
+    Supervisor(InsightsSettings settings) {
+        this.settings = settings;
+    }
+
+    public View view() {
+        return view;
+    }
+
+    /// Returns the number of the generation that is being built.
+    ///
+    /// @throws RebuildRefusedException when counted events are no longer in the log, unless `evenIfTruncated`
+    /// @throws UnavailableException when the cluster does not answer
+    public int rebuild(boolean evenIfTruncated) throws InterruptedException {
+        Generations connected = generations;
+        if (connected == null) {
+            throw new UnavailableException(view.summary());
+        }
+        Future<Integer> begun = thread.submit(() -> connected.rebuild(evenIfTruncated));
+        try {
+            return begun.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            begun.cancel(false);
+            throw e.getCause() instanceof RebuildRefusedException refusal
+                    ? refusal
+                    : new UnavailableException(settings.explain(e));
+        }
+    }
+
+    /// Only now is the port known under which other instances ask this one.
+    @EventListener
+    @SuppressWarnings("FutureReturnValueIgnored") // a step reports its own failures
+    void start(WebServerInitializedEvent server) throws UnknownHostException {
+        if (server.getApplicationContext().getServerNamespace() != null) {
+            return;
+        }
+        String host = settings.insights().advertisedHost();
+        var self = new HostInfo(
+                host.matches("0\\.0\\.0\\.0|::") ? InetAddress.getLocalHost().getHostAddress() : host,
+                server.getWebServer().getPort());
+        StateFolder opened =
+                StateFolder.open(Path.of(settings.insights().stateDirectory()).toAbsolutePath());
+        folder = opened;
+        thread.scheduleWithFixedDelay(
+                () -> step(opened, self), 0, settings.insights().step().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void step(StateFolder folder, HostInfo self) {
+        String before = view.summary();
+        try {
+            Generations connected = generations == null ? connect(folder, self) : generations;
+            generations = connected;
+            view = connected.step();
+            connected.tidy();
+        } catch (InterruptedException | InterruptException _) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | StreamsException e) {
+            view = view.with("the state in %s cannot be used: %s"
+                    .formatted(settings.insights().stateDirectory(), e));
+        } catch (ExecutionException | RuntimeException e) {
+            view = view.with(settings.explain(e));
+        }
+        if (!view.summary().equals(before)) {
+            (view.trouble().isEmpty() ? LOG.atInfo() : LOG.atWarn()).log(view.summary());
+        }
+    }
+
+    private Generations connect(StateFolder folder, HostInfo self)
+            throws ExecutionException, InterruptedException, IOException {
+        Cluster cluster = Cluster.connect(settings);
+        try {
+            return new Generations(cluster, folder.on(cluster.identity()), settings, self);
+        } catch (ExecutionException | IOException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        thread.shutdownNow();
+        thread.close();
+        if (generations != null) {
+            generations.close();
+        }
+        if (folder != null) {
+            folder.close();
+        }
+    }
+}

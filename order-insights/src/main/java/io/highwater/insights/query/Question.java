@@ -1,0 +1,94 @@
+package io.highwater.insights.query;
+
+import io.highwater.insights.model.Durations;
+import io.highwater.insights.model.Fact;
+import io.highwater.insights.model.Sales;
+import io.highwater.insights.model.Totals;
+import io.highwater.insights.topology.SagaJoin;
+import io.highwater.insights.topology.StateStores;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/// What a partition is asked for besides its totals and outcomes.
+public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<Page> openOrders) {
+    public static final Question TOTALS = new Question(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /// The windows that begin from `from` to `to`, both included.
+    public record Span(Instant from, Instant to) {
+        public Span {
+            if (from.toEpochMilli() < 0 || from.toEpochMilli() > to.toEpochMilli()) {
+                throw new IllegalArgumentException("no span of time");
+            }
+        }
+    }
+
+    /// Orders of one customer by their ids, which rise with time.
+    public record Page(String userId, Optional<UUID> after, int limit) {}
+
+    public Question withMinutes(Span span) {
+        return new Question(Optional.of(span), pieces, openOrders);
+    }
+
+    public Question withPieces(Span span) {
+        return new Question(minutes, Optional.of(span), openOrders);
+    }
+
+    public Question withOpenOrders(Page page) {
+        return new Question(minutes, pieces, Optional.of(page));
+    }
+
+    /// @throws InvalidStateStoreException when the partition is not here, or is being restored
+    Share askOf(Partition partition) {
+        return new Share(
+                Objects.requireNonNullElse(
+                        partition.<Totals>table(StateStores.TOTALS).get(StateStores.ALL), Totals.NONE),
+                outcomesOf(partition),
+                minutes.map(span -> minutesOf(partition, span)).orElse(Map.of()),
+                pieces.map(span -> piecesOf(partition, span)).orElse(Map.of()),
+                openOrders.map(page -> openOrdersOf(partition, page)).orElse(List.of()));
+    }
+
+    private static Map<String, Durations> outcomesOf(Partition partition) {
+        var outcomes = new HashMap<String, Durations>();
+        try (var entries = partition.<Durations>table(StateStores.OUTCOMES).all()) {
+            entries.forEachRemaining(entry -> outcomes.put(entry.key, entry.value));
+        }
+        return outcomes;
+    }
+
+    private static Map<Instant, Sales> minutesOf(Partition partition, Span span) {
+        var minutes = new HashMap<Instant, Sales>();
+        try (var windows =
+                partition.<Sales>windows(StateStores.MINUTES).fetch(StateStores.ALL, span.from(), span.to())) {
+            windows.forEachRemaining(window -> minutes.put(Instant.ofEpochMilli(window.key), window.value));
+        }
+        return minutes;
+    }
+
+    private static Map<String, Long> piecesOf(Partition partition, Span span) {
+        var pieces = new HashMap<String, Long>();
+        try (var windows = partition.<Long>windows(StateStores.ITEMS).fetchAll(span.from(), span.to())) {
+            windows.forEachRemaining(window -> pieces.merge(window.key.key(), window.value, Long::sum));
+        }
+        return pieces;
+    }
+
+    private static List<Fact.Placement> openOrdersOf(Partition partition, Page page) {
+        var open = new ArrayList<Fact.Placement>();
+        String prefix = SagaJoin.keyPrefix(page.userId());
+        // A tilde sorts after every character of an id.
+        String first = prefix + page.after().map(id -> id + "~").orElse("");
+        try (var halves = partition.<SagaJoin.Half>table(StateStores.HALVES).range(first, prefix + "~")) {
+            while (open.size() < page.limit() && halves.hasNext()) {
+                Optional.ofNullable(halves.next().value.placement()).ifPresent(open::add);
+            }
+        }
+        return open;
+    }
+}

@@ -1,0 +1,44 @@
+package io.highwater.insights.web;
+
+import io.highwater.insights.projection.Progress;
+import io.highwater.insights.projection.Supervisor;
+import io.highwater.insights.projection.View;
+import java.net.URI;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Progress and rebuilds.
+@RestController
+@RequestMapping("/insights")
+class GenerationsController {
+    record Status(Optional<Progress> serving, Optional<Progress> building, String trouble) {}
+
+    record Rebuild(int generation) {}
+
+    private final Supervisor supervisor;
+
+    GenerationsController(Supervisor supervisor) {
+        this.supervisor = supervisor;
+    }
+
+    @GetMapping("/status")
+    Status status() {
+        View view = supervisor.view();
+        return new Status(
+                view.serving().map(View.Running::progress),
+                view.building().map(View.Running::progress),
+                view.trouble());
+    }
+
+    @PostMapping("/rebuild")
+    ResponseEntity<Rebuild> rebuild(@RequestParam(defaultValue = "false") boolean force) throws InterruptedException {
+        return ResponseEntity.accepted()
+                .location(URI.create("/insights/status"))
+                .body(new Rebuild(supervisor.rebuild(force)));
+    }
+}

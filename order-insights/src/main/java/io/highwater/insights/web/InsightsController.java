@@ -1,0 +1,109 @@
+package io.highwater.insights.web;
+
+import io.highwater.insights.query.Answer;
+import io.highwater.insights.query.Queries;
+import io.highwater.insights.query.Question;
+import io.highwater.insights.topology.StateStores;
+import io.highwater.insights.web.Reports.Item;
+import io.highwater.insights.web.Reports.Listing;
+import io.highwater.insights.web.Reports.Minute;
+import io.highwater.insights.web.Reports.OpenOrder;
+import io.highwater.insights.web.Reports.Outcome;
+import io.highwater.insights.web.Reports.Overview;
+import io.highwater.rest.Caller;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+/// The numbers. Any instance answers for all.
+@RestController
+@RequestMapping("/insights")
+class InsightsController {
+    static final int MAX_LIMIT = 1_000;
+
+    private final Queries queries;
+
+    InsightsController(Queries queries) {
+        this.queries = queries;
+    }
+
+    @GetMapping
+    Overview overview(@RequestHeader Optional<String> authorization) throws InterruptedException {
+        return Overview.of(queries.ask(Overview.question(), authorization));
+    }
+
+    @GetMapping("/minutes")
+    Listing<Minute> minutes(
+            @RequestParam Optional<Instant> from,
+            @RequestParam Optional<Instant> to,
+            @RequestHeader Optional<String> authorization)
+            throws InterruptedException {
+        Question.Span hour = Reports.lastHour();
+        Instant first = from.map(time -> time.truncatedTo(ChronoUnit.MINUTES)).orElse(hour.from());
+        Instant last = to.filter(hour.to()::isAfter).orElse(hour.to());
+        require(
+                first.isAfter(hour.from().minus(StateStores.MINUTES_KEPT)),
+                "from must be within the last 7 days; older minutes are not kept");
+        require(!first.isAfter(last), "from must not be after to, or in the future");
+        return Listing.of(
+                queries.ask(Question.TOTALS.withMinutes(new Question.Span(first, last)), authorization), Minute::all);
+    }
+
+    @GetMapping("/best-sellers")
+    Listing<Item> bestSellers(
+            @RequestParam(defaultValue = "10") int limit, @RequestHeader Optional<String> authorization)
+            throws InterruptedException {
+        requireLimit(limit);
+        return Listing.of(
+                queries.ask(Question.TOTALS.withPieces(Reports.lastHour()), authorization),
+                sum -> Item.best(sum, limit));
+    }
+
+    @GetMapping("/sagas")
+    Listing<Outcome> sagas(@RequestHeader Optional<String> authorization) throws InterruptedException {
+        return Listing.of(queries.ask(Question.TOTALS, authorization), Outcome::all);
+    }
+
+    @GetMapping("/customers/{userId}/open-orders")
+    Listing<OpenOrder> openOrders(
+            @PathVariable String userId,
+            @RequestParam Optional<UUID> cursor,
+            @RequestParam(defaultValue = "100") int limit,
+            @RequestHeader Optional<String> authorization)
+            throws InterruptedException {
+        requireLimit(limit);
+        var page = new Question.Page(Caller.current().own(userId), cursor, limit + 1);
+        Answer answer = queries.ask(Question.TOTALS.withOpenOrders(page), authorization);
+        var orders = answer.sum().openOrders().stream()
+                .sorted(Comparator.comparing(order -> order.orderId().toString()))
+                .limit(limit)
+                .map(OpenOrder::of)
+                .toList();
+        boolean hasMore = answer.sum().openOrders().size() > limit;
+        return new Listing<>(
+                answer.generation(),
+                orders,
+                hasMore ? Optional.of(orders.getLast().orderId()) : Optional.empty(),
+                answer.warnings());
+    }
+
+    private static void requireLimit(int limit) {
+        require(limit >= 1 && limit <= MAX_LIMIT, "limit must be from 1 to " + MAX_LIMIT);
+    }
+
+    static void require(boolean holds, String rule) {
+        if (!holds) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, rule);
+        }
+    }
+}

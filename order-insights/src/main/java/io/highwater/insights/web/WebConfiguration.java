@@ -1,0 +1,50 @@
+package io.highwater.insights.web;
+
+import io.highwater.insights.projection.Supervisor;
+import io.highwater.insights.projection.View;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.tomcat.util.buf.EncodedSolidusHandling;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+class WebConfiguration {
+    /// Never down: a restart does not shorten a restoration, and the shop works without insights. Only the group
+    /// `readiness` takes `UNKNOWN` for a failure.
+    @Bean
+    HealthIndicator insightsHealthIndicator(Supervisor supervisor) {
+        return () -> {
+            View view = supervisor.view();
+            boolean answers = view.serving()
+                    .filter(serving -> serving.streams().state() == KafkaStreams.State.RUNNING)
+                    .isPresent();
+            return (answers ? Health.up() : Health.unknown())
+                    .withDetail("summary", view.summary())
+                    .build();
+        };
+    }
+
+    @Bean
+    MeterBinder offsetsBehind(Supervisor supervisor) {
+        return Gauge.builder(
+                "insights.offsets.behind",
+                () -> supervisor
+                        .view()
+                        .serving()
+                        .map(serving -> (double) serving.progress().offsetsBehind())
+                        .orElse(Double.NaN))::register;
+    }
+
+    /// An id of a user may contain a slash, which is `%2F` in a path.
+    @Bean
+    WebServerFactoryCustomizer<TomcatServletWebServerFactory> slashesInIds() {
+        return tomcat -> tomcat.addConnectorCustomizers(
+                connector -> connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue()));
+    }
+}
