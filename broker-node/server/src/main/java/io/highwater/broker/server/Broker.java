@@ -4,6 +4,9 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.config.Endpoint;
+import io.highwater.broker.server.metrics.IdleTime;
+import io.highwater.broker.server.metrics.JvmMetrics;
+import io.highwater.broker.server.metrics.MBeans;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.metrics.StatusPage;
@@ -52,6 +55,7 @@ public final class Broker implements AutoCloseable {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private final MetricRegistry registry = new MetricRegistry();
+    private final long startNs = System.nanoTime();
     private List<Endpoint> bound = List.of();
     private List<Endpoint> advertised = List.of();
     private String clusterId = "";
@@ -118,6 +122,11 @@ public final class Broker implements AutoCloseable {
         return failure.minimalCompletionStage();
     }
 
+    /// Offers the metrics as Apache Kafka's MBeans until the node is closed. For a node that has its JVM to itself.
+    synchronized void showMBeans() {
+        keep(MBeans.show(registry, startNs));
+    }
+
     /// Ends everything in good order: answers are sent away, logs are made durable and closed.
     @Override
     public synchronized void close() {
@@ -160,6 +169,10 @@ public final class Broker implements AutoCloseable {
         // Others take over while this node still serves.
         AutoCloseable farewell = node::leave;
         keep(farewell);
+        registry.kafka(new KafkaGauges(node.parts())::read);
+        registry.kafka(new IdleTime(loops::threadIds, startNs)::read);
+        registry.families(new GroupGauges(node.parts(), peers)::read);
+        registry.families(JvmMetrics::read);
         showStatus(node.parts(), node.storage(), listeners);
         node.ended().thenAccept(this::giveUp);
     }

@@ -20,6 +20,7 @@ import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.QuotaMetrics;
 import io.highwater.broker.server.metrics.ReplicationMetrics;
 import io.highwater.broker.server.metrics.RequestMetrics;
+import io.highwater.broker.server.metrics.TopicMetrics;
 import io.highwater.broker.server.metrics.TransactionMetrics;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.RunningNode;
@@ -124,6 +125,7 @@ public final class BrokerNode implements AutoCloseable {
                 new Partitions(shards, settings.maxProducers()),
                 new Groups(shards, world.background(), metadata, settings.groups(), world.random()),
                 new ClientQuotas(metadata, shards, settings.quotas(), quotaMetrics),
+                new TopicMetrics(registry, topic -> metadata.partitionCount(topic) > 0),
                 config.get(Settings.FETCH_MAX_BYTES));
         this.configs = new ConfigDescriptions(nodeId, config.written());
         this.live = new LiveSettings(metadata, configs);

@@ -169,6 +169,7 @@ public final class Main {
                         },
                         "shutdown"));
         announce(broker, config, (System.nanoTime() - startNs) / NANOS_PER_MS);
+        broker.showMBeans();
         var failed = new AtomicBoolean();
         broker.failure().thenAccept(reason -> {
             err.println("cannot go on: " + reason);

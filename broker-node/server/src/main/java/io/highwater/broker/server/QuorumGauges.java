@@ -1,13 +1,18 @@
 package io.highwater.broker.server;
 
 import io.highwater.broker.core.controller.BrokerImage;
+import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.server.metrics.KafkaMetric;
+import io.highwater.broker.server.metrics.KafkaName;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.controller.ControllerHost;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /// Figures of the quorum and of the cluster's members, read when the page is requested. Only on the page's own thread,
@@ -16,6 +21,7 @@ record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
     private static final long PATIENCE_SECONDS = 5;
 
     void register(MetricRegistry registry) {
+        registry.kafka(this::asKafka);
         registry.gauge(
                 "highwater_controller_active",
                 "Whether this node is the active controller, 1, or not, 0.",
@@ -39,6 +45,34 @@ record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
                             Sample.label("state", "fenced"),
                             metadata.image().brokers().size() - active));
         });
+    }
+
+    /// Dashboards add up the nodes, so only the active controller counts what the cluster has.
+    private List<KafkaMetric> asKafka() {
+        boolean isActive = host.isActive();
+        MetadataImage image = isActive ? metadata.image() : MetadataImage.EMPTY;
+        var partitions = image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+        var brokers = image.brokers().values();
+        return List.of(
+                controller("ActiveControllerCount", isActive ? 1 : 0),
+                controller("ActiveBrokerCount", count(brokers, BrokerImage::isActive)),
+                controller("FencedBrokerCount", count(brokers, broker -> !broker.isActive())),
+                controller("GlobalTopicCount", image.topics().size()),
+                controller("GlobalPartitionCount", partitions.size()),
+                controller("OfflinePartitionsCount", count(partitions, partition -> !partition.hasLeader())),
+                controller(
+                        "PreferredReplicaImbalanceCount",
+                        count(partitions, partition -> partition.replicas().indexOf(partition.leader()) != 0)));
+    }
+
+    private static KafkaMetric controller(String name, int value) {
+        return new KafkaMetric.Gauge(new KafkaName("kafka.controller", "KafkaController", name), value);
+    }
+
+    private static <T> int count(Collection<T> all, Predicate<T> condition) {
+        return (int) all.stream().filter(condition).count();
     }
 
     private void gauge(MetricRegistry registry, String name, String help, ToDoubleFunction<QuorumStatus> value) {

@@ -350,6 +350,11 @@ public final class PartitionLeader {
         return inSync.decided().inSync().size() < Math.min(minInSync, followers.size() + 1);
     }
 
+    /// Whether the loss of one more in-sync replica would stop writes with acks=all.
+    public boolean isAtMinInSync() {
+        return inSync.decided().inSync().size() == Math.min(minInSync, followers.size() + 1);
+    }
+
     /// Checks before an append whether a batch may be appended at all.
     ///
     /// @param acks what the producer asked for: -1 all, 1 the leader, 0 none

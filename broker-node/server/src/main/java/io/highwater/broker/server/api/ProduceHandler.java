@@ -58,7 +58,21 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             int topicIndex,
             ProduceRequest.TopicProduceData topic,
             ProduceRequest.PartitionProduceData data,
-            @Nullable TopicPartition partition) {}
+            @Nullable TopicPartition partition,
+            int bytes,
+            int recordCount) {
+        /// Measures the batch at once: its buffer may be gone when the outcome is known.
+        static Target of(
+                int topicIndex,
+                ProduceRequest.TopicProduceData topic,
+                ProduceRequest.PartitionProduceData data,
+                @Nullable TopicPartition partition) {
+            ByteBuf batch = batchOf(data);
+            int bytes = batch.readableBytes();
+            int count = bytes < RecordBatch.HEADER_SIZE ? 0 : new RecordBatch(batch, batch.readerIndex()).recordCount();
+            return new Target(topicIndex, topic, data, partition, bytes, count);
+        }
+    }
 
     @Override
     public Api<ProduceRequest, ProduceResponse> api() {
@@ -85,6 +99,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                         target -> owner(call, target),
                         target -> append(call, request, target, enlistment))
                 .thenApply(outcomes -> {
+                    count(targets, outcomes);
                     closeOnSilentFailure(request, outcomes);
                     return response(call, targets, outcomes);
                 });
@@ -116,10 +131,24 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             String name = version >= FIRST_VERSION_BY_TOPIC_ID ? nameOf(topic.topicId()) : topic.name();
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 targets.add(
-                        new Target(index, topic, data, name == null ? null : new TopicPartition(name, data.index())));
+                        Target.of(index, topic, data, name == null ? null : new TopicPartition(name, data.index())));
             }
         }
         return targets;
+    }
+
+    private static ByteBuf batchOf(ProduceRequest.PartitionProduceData data) {
+        return data.records() instanceof BufferRecords(var buffer) ? buffer : Unpooled.EMPTY_BUFFER;
+    }
+
+    private void count(List<Target> targets, List<AppendOutcome> outcomes) {
+        for (int index = 0; index < targets.size(); index++) {
+            Target target = targets.get(index);
+            if (target.partition() != null) {
+                boolean failed = outcomes.get(index).error() != ErrorCode.NONE;
+                node.traffic().produced(target.partition().topic(), target.bytes(), target.recordCount(), failed);
+            }
+        }
     }
 
     private @Nullable String nameOf(Uuid topicId) {
@@ -144,7 +173,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         if (!call.may(WRITE, TOPIC, id.topic())) {
             return done(refusal(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
         }
-        ByteBuf records = target.data().records() instanceof BufferRecords(var buffer) ? buffer : Unpooled.EMPTY_BUFFER;
+        ByteBuf records = batchOf(target.data());
         FirstBatches.Producer beginner = FirstBatches.beginner(id, records, request.acks());
         Partition partition = node.partitions().find(id);
         AppendOutcome refusal = partition == null

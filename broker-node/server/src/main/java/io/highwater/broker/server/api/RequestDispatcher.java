@@ -1,6 +1,7 @@
 package io.highwater.broker.server.api;
 
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.RequestHeader;
 import io.highwater.broker.protocol.wire.MalformedMessageException;
 import io.highwater.broker.protocol.wire.Message;
@@ -91,7 +92,7 @@ public final class RequestDispatcher implements Dispatcher {
         CompletionStage<R> response = handler.handle(call, request);
         long workedNanos = connection.shard().nanoTime() - startNs;
         response.whenComplete((answer, error) -> connection.shard().run(() -> {
-            metrics.answered(key.apiName(), connection.shard().nanoTime() - startNs);
+            count(key, request, connection.shard().nanoTime() - startNs);
             if (answer == null || !throttle.isNeeded()) {
                 finish(reply, answered, key, version, header.correlationId(), answer, error, 0);
                 return;
@@ -106,6 +107,13 @@ public final class RequestDispatcher implements Dispatcher {
                             finish(reply, answered, key, version, header.correlationId(), answer, error, throttleMs));
         }));
         return reply;
+    }
+
+    private void count(ApiKey key, Message request, long tookNanos) {
+        metrics.answered(key.apiName(), tookNanos);
+        if (request instanceof FetchRequest fetch) {
+            metrics.fetchAnswered(fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0, tookNanos);
+        }
     }
 
     private CompletionStage<Reply> forward(Handler<?, ?> handler, Call call, ByteBuf frame) {

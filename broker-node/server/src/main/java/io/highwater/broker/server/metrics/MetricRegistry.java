@@ -10,18 +10,8 @@ import java.util.function.Supplier;
 ///
 /// Thread-safety: any thread may count, register and read.
 public final class MetricRegistry {
-    private final List<Family> families = new CopyOnWriteArrayList<>();
-
-    private record Family(String name, String type, String help, Supplier<List<Sample>> samples) {
-        /// What a part of the node that is not there yet would say is left out; the others have their place.
-        List<Sample> read() {
-            try {
-                return List.copyOf(samples.get());
-            } catch (RuntimeException _) {
-                return List.of();
-            }
-        }
-    }
+    private final List<Supplier<List<Family>>> families = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<KafkaMetric>>> kafka = new CopyOnWriteArrayList<>();
 
     /// A number that only grows.
     public LongAdder counter(String name, String help) {
@@ -44,46 +34,42 @@ public final class MetricRegistry {
     /// How long something took.
     public Histogram histogram(String name, String help) {
         var histogram = new Histogram();
-        families.add(new Family(name, "histogram", help, () -> histogram.samples()));
+        register(name, "histogram", help, histogram::samples);
         return histogram;
+    }
+
+    /// Several metrics that come from one reading.
+    public void families(Supplier<List<Family>> reading) {
+        families.add(reading);
+    }
+
+    /// Metrics under the names of Apache Kafka, for the page and for [MBeans].
+    public void kafka(Supplier<List<KafkaMetric>> reading) {
+        kafka.add(reading);
     }
 
     /// The page.
     public String prometheus() {
         var page = new StringBuilder(8192);
-        for (Family family : families) {
-            page.append("# HELP ")
-                    .append(family.name)
-                    .append(' ')
-                    .append(family.help)
-                    .append('\n');
-            page.append("# TYPE ")
-                    .append(family.name)
-                    .append(' ')
-                    .append(family.type)
-                    .append('\n');
-            family.read().forEach(sample -> appendSample(page, family, sample));
-        }
+        families.forEach(reading -> read(reading).forEach(family -> family.appendTo(page)));
+        ExporterNames.of(kafkaMetrics()).forEach(family -> family.appendTo(page));
         return page.toString();
     }
 
-    private static void appendSample(StringBuilder page, Family family, Sample sample) {
-        page.append(family.name);
-        if (family.type.equals("histogram")) {
-            Histogram.appendSuffix(page, sample);
-        } else if (!sample.labels().isEmpty()) {
-            page.append('{').append(sample.labels()).append('}');
-        }
-        page.append(' ').append(number(sample.value())).append('\n');
-    }
-
-    private static String number(double value) {
-        return value == Math.rint(value) && Math.abs(value) < 1e15
-                ? Long.toString((long) value)
-                : Double.toString(value);
+    List<KafkaMetric> kafkaMetrics() {
+        return kafka.stream().flatMap(reading -> read(reading).stream()).toList();
     }
 
     private void register(String name, String type, String help, Supplier<List<Sample>> samples) {
-        families.add(new Family(name, type, help, samples));
+        families.add(() -> List.of(new Family(name, type, help, read(samples))));
+    }
+
+    /// What a part of the node that is not there yet would say is left out; the others have their place.
+    private static <T> List<T> read(Supplier<List<T>> reading) {
+        try {
+            return List.copyOf(reading.get());
+        } catch (RuntimeException _) {
+            return List.of();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.metrics;
 
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /// What happens between the replicas of partitions.
@@ -12,6 +13,11 @@ public final class ReplicationMetrics {
                 "highwater_isr_shrinks_total", "Replicas that fell out of sync with a partition led by this node.");
         expands = registry.counter(
                 "highwater_isr_expands_total", "Replicas that came into sync with a partition led by this node.");
+        registry.kafka(() -> List.of(
+                new KafkaMetric.Meter(
+                        new KafkaName("kafka.server", "ReplicaManager", "IsrShrinksPerSec"), shrinks.sum()),
+                new KafkaMetric.Meter(
+                        new KafkaName("kafka.server", "ReplicaManager", "IsrExpandsPerSec"), expands.sum())));
     }
 
     /// The in-sync replicas of a partition have changed.

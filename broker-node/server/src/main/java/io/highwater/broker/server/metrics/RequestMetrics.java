@@ -1,50 +1,82 @@
 package io.highwater.broker.server.metrics;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToDoubleFunction;
 
 /// Requests by API and how they went.
 public final class RequestMetrics {
-    private static final double NANOS = 1e9;
+    private final Map<String, Timings> requests = new ConcurrentHashMap<>();
+    private final Map<Failure, LongAdder> errors = new ConcurrentHashMap<>();
+    private final Timings consumerFetches = new Timings(System.nanoTime());
+    private final Timings followerFetches = new Timings(System.nanoTime());
 
-    private final ConcurrentHashMap<String, LongAdder> requests = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<String, LongAdder> nanos = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<String, LongAdder> errors = new ConcurrentHashMap<>();
+    private record Failure(String api, String code) {}
 
     public RequestMetrics(MetricRegistry registry) {
-        registry.counters("highwater_requests_total", "Requests by API.", () -> samples(requests, 1));
+        registry.counters("highwater_requests_total", "Requests by API.", () -> byApi(Timings::count));
         registry.counters(
                 "highwater_request_seconds_total",
                 "Time from a request to its answer, by API, waiting included.",
-                () -> samples(nanos, NANOS));
-        registry.counters(
-                "highwater_request_errors_total", "Errors answered, by API and code.", () -> samples(errors, 1));
+                () -> byApi(Timings::seconds));
+        registry.counters("highwater_request_errors_total", "Errors answered, by API and code.", this::errors);
+        registry.kafka(this::asKafka);
     }
 
     /// A request was answered.
     public void answered(String api, long tookNanos) {
-        String label = Sample.label("api", api);
-        adder(requests, label).increment();
-        adder(nanos, label).add(tookNanos);
+        Timings known = requests.get(api);
+        (known != null ? known : requests.computeIfAbsent(api, _ -> new Timings(System.nanoTime()))).record(tookNanos);
+    }
+
+    /// In addition to [#answered]: Kafka tells the fetches of followers from those of consumers.
+    public void fetchAnswered(boolean isFollower, long tookNanos) {
+        (isFollower ? followerFetches : consumerFetches).record(tookNanos);
     }
 
     /// An error went out, for the request as a whole or a part of it.
     public void error(String api, String code) {
-        adder(errors, Sample.label("api", api) + "," + Sample.label("error", code))
-                .increment();
+        errors.computeIfAbsent(new Failure(api, code), _ -> new LongAdder()).increment();
     }
 
-    private static LongAdder adder(ConcurrentHashMap<String, LongAdder> adders, String label) {
-        LongAdder adder = adders.get(label);
-        return adder != null ? adder : adders.computeIfAbsent(label, _ -> new LongAdder());
-    }
-
-    private static List<Sample> samples(ConcurrentHashMap<String, LongAdder> adders, double unit) {
+    private List<Sample> byApi(ToDoubleFunction<Timings> value) {
         var samples = new ArrayList<Sample>();
-        adders.forEach((labels, adder) -> samples.add(new Sample(labels, adder.sum() / unit)));
-        samples.sort((left, right) -> left.labels().compareTo(right.labels()));
+        new TreeMap<>(requests)
+                .forEach((api, timings) ->
+                        samples.add(new Sample(Sample.label("api", api), value.applyAsDouble(timings))));
         return samples;
+    }
+
+    private List<Sample> errors() {
+        var samples = new ArrayList<Sample>();
+        errors.forEach((failure, count) -> samples.add(new Sample(
+                Sample.label("api", failure.api) + "," + Sample.label("error", failure.code), count.doubleValue())));
+        samples.sort(Comparator.comparing(Sample::labels));
+        return samples;
+    }
+
+    private List<KafkaMetric> asKafka() {
+        long nowNs = System.nanoTime();
+        var all = new TreeMap<>(requests);
+        all.putIfAbsent("Produce", new Timings(nowNs));
+        all.put("FetchConsumer", consumerFetches);
+        all.put("FetchFollower", followerFetches);
+        var metrics = new ArrayList<KafkaMetric>();
+        all.forEach((api, timings) -> {
+            metrics.add(new KafkaMetric.Meter(name("RequestsPerSec", api), timings.count()));
+            metrics.add(timings.read(name("TotalTimeMs", api), nowNs));
+        });
+        errors.forEach((failure, count) -> metrics.add(
+                new KafkaMetric.Meter(name("ErrorsPerSec", failure.api).tag("error", failure.code), count.sum())));
+        return metrics;
+    }
+
+    private static KafkaName name(String name, String api) {
+        return new KafkaName("kafka.network", "RequestMetrics", name).tag("request", api);
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime;
 
+import io.highwater.broker.server.metrics.TopicMetrics;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.group.Groups;
 import io.highwater.broker.server.runtime.partition.Partitions;
@@ -13,6 +14,7 @@ import io.highwater.broker.server.runtime.shard.Shards;
 /// @param partitions    the partitions led here
 /// @param groups        the group coordinators
 /// @param quotas        what clients may use
+/// @param traffic       counts what clients write and read
 /// @param fetchMaxBytes most bytes that one fetch may return
 public record Node(
         Shards shards,
@@ -20,4 +22,5 @@ public record Node(
         Partitions partitions,
         Groups groups,
         ClientQuotas quotas,
+        TopicMetrics traffic,
         int fetchMaxBytes) {}

@@ -279,11 +279,19 @@ final class FetchOperation {
             boolean news = context.session() == null || context.session().isNews(key, data);
             if (context.full() || news) {
                 topicOf(topics, key).partitions().add(data);
+                count(targets.get(index), outcome);
             } else {
                 outcome.release();
             }
         }
         return answer.responses(topics);
+    }
+
+    private void count(Target target, ReadOutcome outcome) {
+        if (target.partition() != null && !isFollower) {
+            node.traffic()
+                    .fetched(target.partition().topic(), outcome.sizeInBytes(), outcome.error() != ErrorCode.NONE);
+        }
     }
 
     /// Every shard read as if it had the whole limit to itself; what is over the limit waits for the next fetch.

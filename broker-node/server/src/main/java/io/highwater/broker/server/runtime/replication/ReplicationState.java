@@ -9,9 +9,14 @@ import java.util.Map;
 /// How well one partition is replicated, as its leader sees it.
 ///
 /// @param lags how many records each follower lacks, by its id
-public record ReplicationState(boolean isUnderReplicated, boolean isUnderMinInSync, Map<Integer, Long> lags) {
+public record ReplicationState(
+        int replicas, int inSync, boolean isUnderMinInSync, boolean isAtMinInSync, Map<Integer, Long> lags) {
     public ReplicationState {
         lags = Map.copyOf(lags);
+    }
+
+    public boolean isUnderReplicated() {
+        return inSync < replicas;
     }
 
     /// One for a partition that is led here, else none. On the partition's shard.
@@ -22,8 +27,10 @@ public record ReplicationState(boolean isUnderReplicated, boolean isUnderMinInSy
 
     private static ReplicationState of(PartitionLeader leader) {
         return new ReplicationState(
-                leader.state().inSync().size() < leader.state().replicas().size(),
+                leader.state().replicas().size(),
+                leader.state().inSync().size(),
                 leader.isUnderMinInSync(),
+                leader.isAtMinInSync(),
                 leader.lags());
     }
 }

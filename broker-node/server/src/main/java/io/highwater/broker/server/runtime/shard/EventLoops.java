@@ -8,6 +8,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +44,15 @@ public final class EventLoops implements AutoCloseable {
     /// The same with their loops, by id.
     public List<EventLoopShard> all() {
         return loops;
+    }
+
+    /// The ids of the loops' threads.
+    public List<Long> threadIds() {
+        return loops.stream()
+                .map(shard -> ((SingleThreadEventExecutor) shard.loop())
+                        .threadProperties()
+                        .id())
+                .toList();
     }
 
     /// The loops as a group, for listeners.

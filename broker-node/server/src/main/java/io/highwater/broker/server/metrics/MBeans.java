@@ -1,0 +1,96 @@
+package io.highwater.broker.server.metrics;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.management.JMException;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Shows the [KafkaMetric]s of a node in JMX. It waits until something else has started the JVM's MBean server: remote
+/// JMX, an exporter's agent, or JConsole. So a node that is not watched pays neither time nor memory.
+///
+/// The names do not say which node is meant, so only one node of a JVM can be shown.
+public final class MBeans implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MBeans.class);
+
+    /// Readers get values that are at most this old.
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    /// Without readers: for the moving averages, and for topics that come and go.
+    private static final Duration TICK = Duration.ofSeconds(5);
+
+    private final MetricRegistry registry;
+    private final long startNs;
+    private final Map<String, MetricBean> shown = new HashMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private long staleNs;
+
+    private MBeans(MetricRegistry registry, long startNs) {
+        this.registry = registry;
+        this.startNs = startNs;
+        this.staleNs = startNs;
+    }
+
+    /// @param startNs when the node began to count
+    public static MBeans show(MetricRegistry registry, long startNs) {
+        var beans = new MBeans(registry, startNs);
+        Thread.startVirtualThread(beans::watch);
+        return beans;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed.countDown();
+        update(List.of());
+    }
+
+    private void watch() {
+        try {
+            boolean isWatched;
+            do {
+                isWatched = !MBeanServerFactory.findMBeanServer(null).isEmpty();
+                if (isWatched) {
+                    refresh();
+                }
+            } while (!closed.await((isWatched ? TICK : FRESH).toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void refresh() {
+        if (closed.getCount() > 0 && System.nanoTime() - staleNs > 0) {
+            update(registry.kafkaMetrics());
+            staleNs = System.nanoTime() + FRESH.toNanos();
+        }
+    }
+
+    private void update(List<KafkaMetric> metrics) {
+        double nowSeconds = (System.nanoTime() - startNs) / 1e9;
+        var gone = new HashSet<>(shown.keySet());
+        try {
+            for (KafkaMetric metric : metrics) {
+                String name = metric.name().objectName();
+                MetricBean bean = shown.computeIfAbsent(name, _ -> new MetricBean(this::refresh));
+                bean.update(metric, nowSeconds);
+                if (!gone.remove(name)) {
+                    ManagementFactory.getPlatformMBeanServer().registerMBean(bean, new ObjectName(name));
+                }
+            }
+            for (String name : gone) {
+                shown.remove(name);
+                ManagementFactory.getPlatformMBeanServer().unregisterMBean(new ObjectName(name));
+            }
+        } catch (JMException e) {
+            LOG.atWarn().addKeyValue("error", e).log("a metric cannot be shown in JMX");
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.highwater.broker.server.metrics;
+
+/// The rates per second of a growing number: its mean, and moving averages like the load of a Unix system.
+record Rates(double total, double atSeconds, double oneMinute, double fiveMinutes, double fifteenMinutes) {
+    /// At the start of the node.
+    static final Rates NONE = new Rates(0, 0, 0, 0, 0);
+
+    /// @param nowSeconds since the start of the node; later than the reading before
+    Rates next(double totalNow, double nowSeconds) {
+        double seconds = nowSeconds - atSeconds;
+        double rate = Math.max(0, totalNow - total) / seconds;
+        // The first reading has no average to go on from.
+        double minutes = atSeconds == 0 ? Double.POSITIVE_INFINITY : seconds / 60;
+        return new Rates(
+                totalNow,
+                nowSeconds,
+                rate + (oneMinute - rate) * Math.exp(-minutes),
+                rate + (fiveMinutes - rate) * Math.exp(-minutes / 5),
+                rate + (fifteenMinutes - rate) * Math.exp(-minutes / 15));
+    }
+
+    double mean() {
+        return total / atSeconds;
+    }
+}
