@@ -32,9 +32,10 @@ COPY notification-service notification-service
 COPY outbox-relay outbox-relay
 COPY order-insights order-insights
 COPY connect-worker connect-worker
+COPY console console
 COPY runner runner
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    mvn package --also-make --projects order-service,inventory-service,payment-service,saga-orchestrator,notification-service,outbox-relay,order-insights,connect-worker,runner
+    mvn package --also-make --projects order-service,inventory-service,payment-service,saga-orchestrator,notification-service,outbox-relay,order-insights,connect-worker,console,runner
 # What changes rarely and is large in layers of its own: libraries that all services have, one service's libraries.
 RUN <<END
     set -eu
@@ -53,6 +54,7 @@ RUN <<END
         fi
     done
     java -Djarmode=tools -jar connect-worker/target/connect-worker.jar extract --destination /layers/connect-worker
+    java -Djarmode=tools -jar console/target/console.jar extract --destination /layers/console
     mkdir -p /layers/runner/lib
     cp -p runner/target/runner.jar /layers/runner/
     cp -p runner/target/lib/files-* runner/target/lib/jackson-* runner/target/lib/kafka-* runner/target/lib/picocli-* runner/target/lib/postgresql-* runner/target/lib/slf4j-* /layers/runner/lib/
@@ -100,6 +102,15 @@ ENV HIGHWATER_HEAP=256m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080
 EXPOSE 8080
 ENTRYPOINT ["start", "connect-worker"]
 
+FROM runtime AS console
+COPY infrastructure/java/console.options java.options
+COPY --from=build-services /layers/console/ ./
+USER 10001
+ENV HIGHWATER_HEAP=128m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080 \
+    SPRING_CONFIG_ADDITIONALLOCATION=optional:file:/secrets/service/
+EXPOSE 8080
+ENTRYPOINT ["start", "console"]
+
 # Demo, load test and cluster check, for machines that have only Docker.
 FROM runtime AS runner
 COPY --from=build-services /layers/runner/ ./
@@ -107,7 +118,7 @@ COPY --from=build-services /layers/runner/ ./
 RUN install --directory --owner=10001 --group=10001 --mode=700 /secrets && cd /secrets \
     && install --directory --owner=10001 --group=10001 --mode=700 broker redis order-service inventory-service \
         payment-service saga-orchestrator notification-service notification-dead-letter-worker outbox-relay \
-        order-insights connect-worker
+        order-insights connect-worker console
 USER 10001
 ENTRYPOINT ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx96m", "-jar", "runner.jar"]
 CMD ["--help"]

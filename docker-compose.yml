@@ -211,6 +211,19 @@ services:
     mem_limit: 1g
     stop_grace_period: 60s
 
+  console:
+    <<: *service
+    image: highwater/console
+    build: {context: ., target: console}
+    environment:
+      <<: *environment
+      HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONSOLE}
+      HIGHWATER_CONSOLE_ORDER_SERVICE: http://order-service:8080
+      HIGHWATER_CONSOLE_SAGA_ORCHESTRATOR: http://saga-orchestrator:8080
+      HIGHWATER_CONSOLE_NOTIFICATION_SERVICE: http://notification-service:8080
+    volumes: ["secrets-console:/secrets/service:ro"]
+    ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_CONSOLE}:8080"]
+
   order-service:
     <<: *service
     image: highwater/order-service
@@ -357,6 +370,7 @@ services:
       - secrets:/secrets
       - secrets-broker:/secrets/broker
       - secrets-redis:/secrets/redis
+      - secrets-console:/secrets/console
       - secrets-order-service:/secrets/order-service
       - secrets-inventory-service:/secrets/inventory-service
       - secrets-payment-service:/secrets/payment-service
@@ -408,6 +422,7 @@ volumes:
   secrets:
   secrets-broker:
   secrets-redis:
+  secrets-console:
   secrets-order-service:
   secrets-inventory-service:
   secrets-payment-service:

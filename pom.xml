@@ -28,6 +28,7 @@
     <module>order-insights</module>
     <module>connect-worker</module>
     <module>examples/loyalty-service</module>
+    <module>console</module>
     <module>runner</module>
     <module>system-tests</module>
   </modules>
@@ -64,6 +65,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
+    <playwright.version>1.64.0</playwright.version>
     <re2j.version>1.8</re2j.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <snappy.version>1.1.10.7</snappy.version>

@@ -77,6 +77,13 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>connect-worker</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

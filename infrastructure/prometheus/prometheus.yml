@@ -17,6 +17,7 @@ scrape_configs:
           - notification-service:8080
           - notification-dead-letter-worker:8080
           - outbox-relay:8080
+          - order-insights:8080
     relabel_configs:
       - source_labels: [__address__]
         regex: ([^:]+):.*
@@ -35,6 +36,11 @@ scrape_configs:
       - source_labels: [service]
         target_label: instance
         replacement: $1:9404
+      # Strimzi's Kafka dashboard selects brokers by these labels.
+      - {target_label: namespace, replacement: highwater}
+      - {target_label: strimzi_io_cluster, replacement: highwater}
+      - {target_label: strimzi_io_name, replacement: highwater-kafka}
+      - {source_labels: [service], target_label: kubernetes_pod_name, replacement: highwater-$1}
 
   - job_name: prometheus
     static_configs:

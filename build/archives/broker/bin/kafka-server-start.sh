@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts the broker. Options of the JVM come from KAFKA_HEAP_OPTS and KAFKA_OPTS.
+# Starts the broker. Options of the JVM come from KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS and KAFKA_OPTS.
 set -eu
 home=$(cd "$(dirname "$0")/.." && pwd)
 if [ $# -eq 0 ]; then
@@ -14,7 +14,7 @@ if [ "$1" = -daemon ]; then
 fi
 # The options may be several words each.
 # shellcheck disable=SC2086
-set -- "$java" "@$home/lib/broker.options" ${KAFKA_HEAP_OPTS:--Xmx1g} ${KAFKA_OPTS:-} -jar "$home/lib/broker-server.jar" "$@"
+set -- "$java" "@$home/lib/broker.options" ${KAFKA_HEAP_OPTS:--Xmx1g} ${KAFKA_JMX_OPTS:-} ${KAFKA_OPTS:-} -jar "$home/lib/broker-server.jar" "$@"
 $daemon || exec "$@"
 mkdir -p "${LOG_DIR:=$home/logs}"
 nohup "$@" >"$LOG_DIR/server.out" 2>&1 </dev/null &

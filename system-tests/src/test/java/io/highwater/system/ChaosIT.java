@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.chaos.Chaos;
+import io.highwater.runner.platform.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,7 @@ class ChaosIT {
         assertThat(exitCode).as(report).isZero();
         assertThat(parts)
                 .contains("postgres", "redis")
+                .filteredOn(part -> !part.equals(Ports.CONSOLE))
                 .allSatisfy(part ->
                         assertThat(report).as("%s was killed", part).containsPattern("(?m)^%s +[1-9]".formatted(part)));
         assertThat(report).as("every order was decided in time").doesNotContain("TIMED_OUT");

@@ -38,7 +38,9 @@ class DemoIT {
         Platform.Result status = platform.runner(Duration.ofMinutes(1), "status");
 
         assertThat(status.exitCode()).as(status.output()).isZero();
-        assertThat(status.output()).contains("order-service", "outbox-relay", "broker");
+        assertThat(status.output())
+                .contains("order-service", "outbox-relay", "broker")
+                .containsSubsequence("console", "postgres");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.highwater.runner.chaos;
 import io.highwater.runner.demo.ShopClient;
 import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -32,7 +33,10 @@ public final class Chaos {
 
     /// Returns 0 only if every promise was kept.
     public int run() throws InterruptedException {
-        var parts = directory.parts();
+        // The console keeps no promise, and is where one watches this.
+        var parts = directory.parts().stream()
+                .filter(part -> !part.equals(Ports.CONSOLE))
+                .toList();
         if (directory.runner().isEmpty() || parts.isEmpty()) {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));

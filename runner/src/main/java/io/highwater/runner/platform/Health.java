@@ -24,21 +24,7 @@ interface Health {
     }
 
     static Health http(int port, String path) {
-        return () -> {
-            try {
-                var response = Http.CLIENT.send(
-                        HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
-                                .timeout(Duration.ofSeconds(5))
-                                .build(),
-                        BodyHandlers.ofString());
-                return response.statusCode() == 200 ? "" : "answers " + response.statusCode() + " " + response.body();
-            } catch (IOException e) {
-                return "does not answer on port " + port;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return "was not asked to the end";
-            }
-        };
+        return new Http(URI.create("http://localhost:" + port + path));
     }
 
     static Health postgres(int port, Secrets secrets) {
@@ -98,11 +84,30 @@ interface Health {
         }
     }
 
-    /// The client that all checks share.
-    final class Http {
-        private static final HttpClient CLIENT =
-                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(3)).build();
+    /// A page that answers 200.
+    record Http(URI page) implements Health {
+        /// Made by the first check: commands that only list the parts do not pay for it.
+        private static final class Shared {
+            static final HttpClient CLIENT = HttpClient.newBuilder()
+                    .connectTimeout(Duration.ofSeconds(3))
+                    .build();
+        }
 
-        private Http() {}
+        @Override
+        public String complaint() {
+            try {
+                var response = Shared.CLIENT.send(
+                        HttpRequest.newBuilder(page)
+                                .timeout(Duration.ofSeconds(5))
+                                .build(),
+                        BodyHandlers.ofString());
+                return response.statusCode() == 200 ? "" : "answers " + response.statusCode() + " " + response.body();
+            } catch (IOException e) {
+                return "does not answer on port " + page.getPort();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return "was not asked to the end";
+            }
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 public record Installation(Path root, RunDirectory directory, boolean classArchives) {
     private static final String PROGRAMS = "programs";
     private static final List<String> SERVICES = List.of(
+            Ports.CONSOLE,
             Ports.ORDER,
             Ports.INVENTORY,
             Ports.PAYMENT,
@@ -60,6 +61,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         redisSettings();
         javaOptions("broker");
         javaOptions("service");
+        javaOptions(Ports.CONSOLE);
     }
 
     Path java() {

@@ -54,7 +54,7 @@ final class Parts {
     }
 
     List<Part> all() {
-        var parts = new ArrayList<>(List.of(postgres(), redis()));
+        var parts = new ArrayList<>(List.of(console(), postgres(), redis()));
         parts.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
         parts.addAll(services());
         if (ports.hasConnect()) {
@@ -77,6 +77,30 @@ final class Parts {
                         "--highwater.notification.mode=dead-letter-worker"),
                 service(Ports.RELAY, Ports.RELAY, "/actuator/relay"),
                 service(Ports.INSIGHTS, Ports.INSIGHTS, "/insights"));
+    }
+
+    /// Without huge pages, a class archive and the second compiler: it has little work, and they take memory.
+    private Part console() {
+        int port = ports.of(Ports.CONSOLE);
+        Addresses services = Addresses.local(ports);
+        Map<String, String> environment = environment(port);
+        environment.put("HIGHWATER_CONSOLE_ORDER_SERVICE", services.of(Ports.ORDER));
+        environment.put("HIGHWATER_CONSOLE_SAGA_ORCHESTRATOR", services.of(Ports.SAGA));
+        environment.put("HIGHWATER_CONSOLE_NOTIFICATION_SERVICE", services.of(Ports.NOTIFICATION));
+        // Every part works in that folder.
+        environment.put("HIGHWATER_CONSOLE_RUN_DIRECTORY", ".");
+        return new Part(
+                Ports.CONSOLE,
+                Kind.SERVICE,
+                () -> {
+                    var command = plainJava(Ports.CONSOLE, Ports.CONSOLE);
+                    command.addAll(
+                            springBoot(Ports.CONSOLE, UnpackedJar.unpackOnce(installation.serviceJar(Ports.CONSOLE))));
+                    return command;
+                },
+                environment,
+                Health.http(port, HEALTH),
+                services.of(Ports.CONSOLE));
     }
 
     private Part connectWorker() {
@@ -217,19 +241,24 @@ final class Parts {
                     Path jar = UnpackedJar.unpackOnce(installation.serviceJar(program));
                     var command = java("service", name);
                     command.addAll(classArchive(jar.resolveSibling(name + ".jsa")));
-                    // A service that is killed leaves its temporary files behind: in here they go with the data.
-                    command.add("-Djava.io.tmpdir=" + installation.directory().folder("tmp"));
-                    command.addAll(List.of("-jar", jar.toString()));
+                    command.addAll(springBoot(name, jar));
                     command.addAll(List.of(arguments));
-                    if (secrets.file(PartSettings.of(name)).isPresent()) {
-                        // Relative to the working directory: Spring would split a path with a comma.
-                        command.add("--spring.config.additional-location=file:../secrets/" + PartSettings.of(name));
-                    }
                     return command;
                 },
                 environment(port),
                 Health.http(port, HEALTH),
                 "http://localhost:" + port + page);
+    }
+
+    private List<String> springBoot(String name, Path jar) {
+        // A service that is killed leaves its temporary files behind: in here they go with the data.
+        var words = new ArrayList<>(
+                List.of("-Djava.io.tmpdir=" + installation.directory().folder("tmp"), "-jar", jar.toString()));
+        if (secrets.file(PartSettings.of(name)).isPresent()) {
+            // Relative to the working directory: Spring would split a path with a comma.
+            words.add("--spring.config.additional-location=file:../secrets/" + PartSettings.of(name));
+        }
+        return words;
     }
 
     /// Written when the part stops for the first time, used from its next start on.
@@ -245,9 +274,13 @@ final class Parts {
     }
 
     /// @param kind which options of the JVM it takes: a file's name in `infrastructure/java`
-    private List<String> java(String kind, String part) {
-        var command = new ArrayList<>(List.of(
+    private List<String> plainJava(String kind, String part) {
+        return new ArrayList<>(List.of(
                 installation.java().toString(), "@" + installation.javaOptions(kind), "-Xmx" + settings.heap(part)));
+    }
+
+    private List<String> java(String kind, String part) {
+        var command = plainJava(kind, part);
         command.add("-XX:TieredStopAtLevel=" + (settings.compilesFully() ? 4 : 1));
         // Ten JVMs take turns on the cores, and each turn begins without translated addresses. Only Linux has the
         // option.

@@ -47,6 +47,7 @@ public final class Platform {
         try (var lock = lock()) {
             refuseTakenPorts();
             directory.writePorts(ports);
+            new Holds(directory).clear();
             directory.writeRunner();
             return run(begin, healthTimeout);
         } catch (IOException e) {

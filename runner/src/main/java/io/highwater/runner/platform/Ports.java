@@ -17,6 +17,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final String POSTGRES = "postgres";
     public static final String REDIS = "redis";
     public static final String BROKER = "broker";
+    public static final String CONSOLE = "console";
     public static final String ORDER = "order-service";
     public static final String INVENTORY = "inventory-service";
     public static final String PAYMENT = "payment-service";
@@ -33,6 +34,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final int USUAL_BROKERS = 3;
 
     private static final List<String> NAMES = List.of(
+            CONSOLE,
             POSTGRES,
             REDIS,
             ORDER,

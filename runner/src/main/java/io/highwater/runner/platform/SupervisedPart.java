@@ -47,6 +47,7 @@ final class SupervisedPart {
 
     void start() {
         directory.rotateLog(part.name());
+        new Holds(directory).offer(part);
         watcher = Thread.ofPlatform().name("watch-" + part.name()).start(this::watch);
     }
 
@@ -74,6 +75,10 @@ final class SupervisedPart {
             if (isStopping()) {
                 return;
             }
+            if (waitWhileHeld(end)) {
+                pause = FIRST_PAUSE;
+                continue;
+            }
             Duration lived = Duration.ofNanos(System.nanoTime() - begin);
             pause = lived.compareTo(STEADY) > 0 ? FIRST_PAUSE : pause;
             restarts.incrementAndGet();
@@ -84,6 +89,21 @@ final class SupervisedPart {
             }
             pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
         }
+    }
+
+    /// Returns whether it was held.
+    private boolean waitWhileHeld(String end) {
+        var holds = new Holds(directory);
+        if (!holds.isHeld(part)) {
+            return false;
+        }
+        narrator.say("%s %s; it stays down until it is started in the console".formatted(part.name(), end));
+        while (holds.isHeld(part)) {
+            if (pauseUnlessStopping(FIRST_PAUSE)) {
+                break;
+            }
+        }
+        return true;
     }
 
     /// Runs the program to its end and says how it ended.

@@ -1,6 +1,8 @@
 package io.highwater.runner.secure;
 
+import io.highwater.kafka.redrive.DeadLetterTopics;
 import io.highwater.runner.platform.Ports;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ record Account(String part, String role, List<String> reads, List<String> declar
             new Account(Ports.NOTIFICATION, "notifications", List.of("orders_events"), OF_NOTIFICATIONS),
             new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of("notifications_dlq"), OF_NOTIFICATIONS),
             new Account(Ports.RELAY, "relay", List.of(), List.of("outbox_quarantine", "__outbox_positions")),
+            new Account(Ports.CONSOLE, "", List.of(), List.of()),
             new Account(Ports.INSIGHTS, "", List.of("orders_events"), List.of()),
             new Account(Ports.CONNECT, "relay", List.of("orders_events"), List.of()));
 
@@ -80,6 +83,25 @@ record Account(String part, String role, List<String> reads, List<String> declar
                     new ResourcePattern(ResourceType.TRANSACTIONAL_ID, part + "-", PatternType.PREFIXED),
                     AclOperation.WRITE));
         }
+        if (part.equals(Ports.CONSOLE)) {
+            acls.addAll(ofConsole());
+        }
+        return acls;
+    }
+
+    /// It sees everything, and writes its audit and the topics to which dead letters go back.
+    private List<AclBinding> ofConsole() {
+        var acls = new ArrayList<>(onTopic("*", AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
+        acls.add(allow(new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL), AclOperation.DESCRIBE));
+        acls.add(allow(
+                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                AclOperation.DESCRIBE_CONFIGS));
+        for (String audit : List.of("console_audit", DeadLetterTopics.AUDIT)) {
+            acls.addAll(onTopic(audit, AclOperation.CREATE, AclOperation.WRITE));
+        }
+        ALL.stream()
+                .flatMap(account -> account.reads.stream())
+                .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));
         return acls;
     }
 

@@ -30,7 +30,19 @@ public interface SagaViews {
             Optional<String> step,
             Optional<Instant> startedBefore,
             Optional<UUID> after,
-            int limit) {
+            int limit,
+            Optional<String> traceId) {
+        /// Of any trace.
+        public Filter(
+                Set<SagaStatus> states,
+                Optional<String> businessKey,
+                Optional<String> step,
+                Optional<Instant> startedBefore,
+                Optional<UUID> after,
+                int limit) {
+            this(states, businessKey, step, startedBefore, after, limit, Optional.empty());
+        }
+
         public Filter {
             states = Set.copyOf(states);
         }

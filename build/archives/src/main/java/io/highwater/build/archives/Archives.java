@@ -18,6 +18,7 @@ public final class Archives {
             "notification-service",
             "outbox-relay",
             "order-insights",
+            "console",
             "connect-worker");
 
     /// What the start script and the runner read besides the programs.

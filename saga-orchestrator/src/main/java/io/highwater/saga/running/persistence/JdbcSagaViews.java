@@ -54,6 +54,7 @@ class JdbcSagaViews implements SagaViews {
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
         filter.businessKey().ifPresent(key -> conditions.add("business_key = :key", "key", key));
+        filter.traceId().ifPresent(id -> conditions.add("substr(traceparent, 4, 32) = :trace", "trace", id));
         filter.step().ifPresent(step -> {
             conditions.add("step = :step", "step", step);
             if (!step.isEmpty()) {

@@ -46,6 +46,7 @@ class SagaController {
     SagaPage find(
             @RequestParam(defaultValue = "") Set<SagaStatus> state,
             @RequestParam Optional<String> orderId,
+            @RequestParam Optional<String> traceId,
             @RequestParam Optional<String> step,
             @RequestParam Optional<Duration> olderThan,
             @RequestParam Optional<UUID> cursor,
@@ -56,9 +57,10 @@ class SagaController {
             throw new RefusedRequestException("state", "must be some of " + Arrays.toString(SagaStatus.values()));
         }
         orderId.ifPresent(text -> Texts.valid("orderId", text, MAX_TEXT_CHARS));
+        traceId.ifPresent(text -> Texts.valid("traceId", text, MAX_TEXT_CHARS));
         step.ifPresent(text -> Texts.valid("step", text, MAX_TEXT_CHARS));
         var startedBefore = olderThan.map(this::ago);
-        var found = views.find(new Filter(state, orderId, step, startedBefore, cursor, limit + 1));
+        var found = views.find(new Filter(state, orderId, step, startedBefore, cursor, limit + 1, traceId));
         return SagaPage.of(found, limit);
     }
 

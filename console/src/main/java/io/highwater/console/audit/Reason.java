@@ -1,0 +1,17 @@
+package io.highwater.console.audit;
+
+import io.highwater.console.reading.ProblemException;
+
+/// Why an operator acts, within the limits of the services.
+///
+/// @param text a [ProblemException] refuses one that is blank or too long
+public record Reason(String text) {
+    private static final int MAX_CHARS = 1_000;
+
+    public Reason {
+        if (text.isBlank() || text.length() > MAX_CHARS) {
+            throw ProblemException.invalid(
+                    "Give a reason of 1 to %s characters. Nothing was done.".formatted(MAX_CHARS));
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.highwater.console.kafka;
+
+import io.highwater.console.reading.ProblemException;
+import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.AuditTopic;
+import io.highwater.kafka.Complaint;
+import io.highwater.kafka.Scan;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/// The console's three Kafka clients. They exist only while pages are open. Every failure is a [ProblemException].
+@Component
+public final class Clients {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int REQUEST_TIMEOUT_MS = 5_000;
+    private static final int MAX_REQUEST_BYTES = 32 << 20;
+
+    private final String servers;
+    private final Map<String, String> access;
+    private final OnDemand<Admin> admin = new OnDemand<>(this::openAdmin, client -> client.close(PATIENCE));
+    private final OnDemand<Consumer<byte[], byte[]>> consumer = new OnDemand<>(this::openConsumer, Consumer::close);
+    private final OnDemand<Producer<byte[], byte[]>> producer = new OnDemand<>(this::openProducer, Producer::close);
+
+    /// One scan at a time also bounds the memory that large records take.
+    private final ReentrantLock scanning = new ReentrantLock(true);
+
+    /// Work with a client.
+    public interface Call<C, R> {
+        R on(C client) throws InterruptedException, ExecutionException;
+    }
+
+    Clients(Environment settings) {
+        var given = new HashMap<>(Binder.get(settings)
+                .bind("highwater.kafka", Bindable.mapOf(String.class, String.class))
+                .orElseGet(Map::of));
+        given.values().removeIf(String::isBlank);
+        servers = settings.getRequiredProperty("highwater.bootstrap-servers");
+        access = AccessSettings.clientProperties(given);
+    }
+
+    public <R> R admin(Call<Admin, R> call) {
+        return use(admin, call);
+    }
+
+    public <R> R producer(Call<Producer<byte[], byte[]>, R> call) {
+        return use(producer, call);
+    }
+
+    /// Waits for its turn.
+    public <R> R consumer(Call<Consumer<byte[], byte[]>, R> call) {
+        awaitTurn();
+        try {
+            return use(consumer, call);
+        } catch (OutOfMemoryError _) {
+            // The client allocates a whole batch, and no setting limits that. Only this one allocation has failed.
+            consumer.discard();
+            throw ProblemException.unavailable(
+                    "A record here is too large for the console's memory. Start at another offset, or raise"
+                            + " HIGHWATER_HEAP_CONSOLE.");
+        } finally {
+            scanning.unlock();
+        }
+    }
+
+    /// Does nothing when it exists.
+    public void createAuditTopic(String name) {
+        admin(client -> {
+            AuditTopic.create(client, name);
+            return name;
+        });
+    }
+
+    private void awaitTurn() {
+        try {
+            if (!scanning.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw ProblemException.unavailable("The console is busy reading other records.");
+            }
+        } catch (InterruptedException _) {
+            throw stopping();
+        }
+    }
+
+    private <C, R> R use(OnDemand<C> holder, Call<C, R> call) {
+        try {
+            C client = holder.acquire();
+            try {
+                return call.on(client);
+            } finally {
+                holder.release();
+            }
+        } catch (ExecutionException | KafkaException e) {
+            throw problem(e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e);
+        } catch (InterruptedException _) {
+            throw stopping();
+        }
+    }
+
+    private ProblemException problem(Throwable cause) {
+        return switch (cause) {
+            case UnknownTopicOrPartitionException _, InvalidTopicException _ ->
+                ProblemException.missing("There is no such topic.");
+            case AuthorizationException _ ->
+                new ProblemException(
+                        HttpStatus.FORBIDDEN, "The console's Kafka user lacks a right: " + cause.getMessage());
+            case TimeoutException _ ->
+                ProblemException.unavailable("The cluster at %s does not answer in time.".formatted(servers));
+            default ->
+                ProblemException.unavailable(StringUtils.capitalize(
+                        Complaint.of(cause, servers, access.getOrDefault("security.protocol", "PLAINTEXT"))));
+        };
+    }
+
+    private static ProblemException stopping() {
+        Thread.currentThread().interrupt();
+        return ProblemException.unavailable("The console is stopping.");
+    }
+
+    private Admin openAdmin() {
+        return Admin.create(settings());
+    }
+
+    private Consumer<byte[], byte[]> openConsumer() {
+        var settings = settings();
+        settings.putAll(Scan.SETTINGS);
+        settings.putAll(
+                Map.of("max.partition.fetch.bytes", 32 << 10, "fetch.max.bytes", 256 << 10, "max.poll.records", 20));
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private Producer<byte[], byte[]> openProducer() {
+        var settings = settings();
+        settings.putAll(Map.of(
+                "max.block.ms",
+                PATIENCE.toMillis(),
+                "delivery.timeout.ms",
+                4 * REQUEST_TIMEOUT_MS,
+                "linger.ms",
+                0,
+                "max.request.size",
+                MAX_REQUEST_BYTES));
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    private Map<String, Object> settings() {
+        var settings = new HashMap<String, Object>(access);
+        settings.put("bootstrap.servers", servers);
+        settings.put("client.id", "console");
+        settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
+        settings.put("default.api.timeout.ms", (int) PATIENCE.toMillis());
+        settings.put("metric.reporters", "");
+        settings.put("enable.metrics.push", false);
+        return settings;
+    }
+}

@@ -1,0 +1,53 @@
+package io.highwater.console.kafka.group;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.springframework.core.NestedExceptionUtils;
+
+/// What a group has committed. For a share group these are its start offsets.
+///
+/// @param lags    where the broker tells them: a share group finishes records out of order
+/// @param problem why the cluster does not tell, or ""
+record Commits(GroupListing group, Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> lags, String problem) {
+    /// Never fails: one group that may not be seen must not hide the others.
+    static CompletableFuture<Commits> of(Admin admin, GroupListing group) {
+        String id = group.groupId();
+        KafkaFuture<Commits> answer = group.type().equals(Optional.of(GroupType.SHARE))
+                ? admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(id)
+                        .thenApply(all -> new Commits(
+                                group,
+                                known(all, SharePartitionOffsetInfo::startOffset),
+                                known(all, info -> info.lag().orElse(-1L)),
+                                ""))
+                : admin.listConsumerGroupOffsets(id)
+                        .partitionsToOffsetAndMetadata()
+                        .thenApply(all -> new Commits(group, known(all, OffsetAndMetadata::offset), Map.of(), ""));
+        return answer.toCompletionStage()
+                .toCompletableFuture()
+                .exceptionally(error -> new Commits(
+                        group,
+                        Map.of(),
+                        Map.of(),
+                        "Its offsets cannot be read: "
+                                + NestedExceptionUtils.getMostSpecificCause(error)
+                                        .getMessage()));
+    }
+
+    private static <T> Map<TopicPartition, Long> known(Map<TopicPartition, T> all, ToLongFunction<T> number) {
+        return all.entrySet().stream()
+                .filter(each -> each.getValue() != null && number.applyAsLong(each.getValue()) >= 0)
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> number.applyAsLong(each.getValue())));
+    }
+}

@@ -1,0 +1,151 @@
+package io.highwater.console.kafka.group;
+
+import io.highwater.console.kafka.Clients;
+import io.highwater.console.kafka.Topics;
+import io.highwater.console.kafka.record.Records;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.console.reading.Slice;
+import io.highwater.kafka.Scan.Range;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.springframework.stereotype.Component;
+
+/// Measures the lag of groups. Lag in time is the age of the first record that a group has not committed.
+@Component
+public final class Groups {
+    /// Each age costs a fetch. They are looked up for this many partitions of a group, those with the largest lag.
+    private static final int MAX_AGES = 100;
+    private static final Duration TIME_FOR_AGES = Duration.ofSeconds(3);
+    private static final int MAX_CHECKED = 500;
+
+    private final Clients clients;
+    private final Topics topics;
+    private final Records records;
+
+    /// @param unchecked groups of which it is not known whether they lag
+    public record Lagging(Slice<Group> groups, long unchecked) {}
+
+    Groups(Clients clients, Topics topics, Records records) {
+        this.clients = clients;
+        this.topics = topics;
+        this.records = records;
+    }
+
+    /// By name.
+    public Slice<Group> list(String nameContains, int page) {
+        var slice = Slice.of(
+                listings().stream()
+                        .filter(group -> group.groupId().contains(nameContains))
+                        .toList(),
+                page);
+        return slice.with(measure(slice.items()));
+    }
+
+    /// The one that is furthest behind comes first.
+    public Lagging lagging(Duration tooLong) {
+        var all = listings();
+        var measured = measure(all.stream().limit(MAX_CHECKED).toList());
+        var behind = measured.stream()
+                .filter(group -> group.age().compareTo(tooLong) >= 0)
+                .sorted(Comparator.comparing(Group::age).reversed())
+                .toList();
+        long well = measured.stream()
+                .filter(group -> group.age().compareTo(tooLong) < 0 && !group.isPartial())
+                .count();
+        return new Lagging(Slice.of(behind, 1), all.size() - well - behind.size());
+    }
+
+    public Group get(String name) {
+        return measure(List.of(listing(name))).getFirst();
+    }
+
+    public List<Member> members(String name) {
+        return clients.admin(admin -> Member.of(admin, listing(name)));
+    }
+
+    private GroupListing listing(String name) {
+        return listings().stream()
+                .filter(group -> group.groupId().equals(name))
+                .findAny()
+                .orElseThrow(() -> ProblemException.missing("There is no group '%s'.".formatted(name)));
+    }
+
+    private List<GroupListing> listings() {
+        return clients.admin(admin -> admin.listGroups().all().get()).stream()
+                .sorted(Comparator.comparing(GroupListing::groupId))
+                .toList();
+    }
+
+    private List<Group> measure(List<GroupListing> groups) {
+        List<Commits> all = clients.admin(admin -> {
+            var asked = groups.stream().map(group -> Commits.of(admin, group)).toList();
+            return asked.stream().map(CompletableFuture::join).toList();
+        });
+        var ids = all.stream()
+                .flatMap(commits -> commits.offsets().keySet().stream())
+                .collect(Collectors.toSet());
+        var partitions =
+                topics.partitionsOf(ids.stream().map(TopicPartition::topic).collect(Collectors.toSet())).stream()
+                        .filter(partition -> ids.contains(partition.id()))
+                        .toList();
+        var logs = topics.ranges(partitions, IsolationLevel.READ_UNCOMMITTED);
+        var stableEnds = topics.ends(partitions);
+        Instant deadline = Instant.now().plus(TIME_FOR_AGES);
+        return all.stream()
+                .map(commits -> group(
+                        commits, logs, ages(commits, stableEnds, Instant.now().isBefore(deadline) ? MAX_AGES : 0)))
+                .toList();
+    }
+
+    private static Group group(Commits commits, Map<TopicPartition, Range> logs, Map<TopicPartition, Duration> ages) {
+        var positions = new ArrayList<Group.Position>();
+        commits.offsets().forEach((id, offset) -> {
+            Range log = logs.get(id);
+            long lag = log == null ? 0 : Math.max(0, log.end() - Math.max(offset, log.start()));
+            positions.add(new Group.Position(
+                    id, offset, log == null ? null : log.end(), commits.lags().getOrDefault(id, lag), ages.get(id)));
+        });
+        positions.sort(Comparator.comparing(
+                Group.Position::id,
+                Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition)));
+        return new Group(commits.group(), positions, commits.problem());
+    }
+
+    /// Zero where nothing is left but markers or an open transaction.
+    private Map<TopicPartition, Duration> ages(Commits commits, Map<TopicPartition, Long> ends, int most) {
+        var ages = new HashMap<TopicPartition, Duration>();
+        var left = new HashMap<TopicPartition, Range>();
+        commits.offsets().forEach((id, offset) -> {
+            Long end = ends.get(id);
+            if (end != null && offset < end) {
+                left.put(id, new Range(offset, end));
+            } else if (end != null) {
+                ages.put(id, Duration.ZERO);
+            }
+        });
+        var largest = left.entrySet().stream()
+                .sorted(Comparator.comparingLong(
+                        rest -> rest.getValue().start() - rest.getValue().end()))
+                .limit(most)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        largest.keySet().forEach(id -> ages.put(id, Duration.ZERO));
+        var unread = records.scan(largest, record -> {
+            ages.put(
+                    new TopicPartition(record.topic(), record.partition()),
+                    Duration.ofMillis(System.currentTimeMillis() - record.timestamp()));
+            return false;
+        });
+        ages.keySet().removeAll(unread.keySet());
+        return ages;
+    }
+}

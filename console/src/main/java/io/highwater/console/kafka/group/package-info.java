@@ -1,0 +1,5 @@
+/// Groups of every type, their members and their lag.
+@NullMarked
+package io.highwater.console.kafka.group;
+
+import org.jspecify.annotations.NullMarked;

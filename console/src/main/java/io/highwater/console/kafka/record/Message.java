@@ -1,0 +1,86 @@
+package io.highwater.console.kafka.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+/// A record, decoded and cut to a size that a page can show.
+///
+/// @param moreHeaders how many headers are left out
+public record Message(
+        String topic,
+        int partition,
+        long offset,
+        Instant at,
+        Payload key,
+        Payload payload,
+        List<Field> headers,
+        int moreHeaders) {
+    private static final int MAX_VALUE_BYTES = 8_192;
+    private static final int MAX_FIELD_BYTES = 512;
+    private static final int MAX_HEADERS = 40;
+
+    /// A header.
+    public record Field(Payload name, Payload content) {
+        static Field of(Header header) {
+            byte[] content = header.value() == null ? null : readable(header.key(), header.value());
+            return new Field(
+                    Payload.of(header.key().getBytes(UTF_8), MAX_FIELD_BYTES), Payload.of(content, MAX_FIELD_BYTES));
+        }
+
+        /// Spring Kafka writes the origin of a dead letter in binary numbers.
+        private static byte[] readable(String name, byte[] content) {
+            var number = ByteBuffer.wrap(content);
+            Object decoded = switch (name) {
+                case "kafka_dlt-original-partition" -> content.length == Integer.BYTES ? number.getInt() : null;
+                case "kafka_dlt-original-offset" -> content.length == Long.BYTES ? number.getLong() : null;
+                case "kafka_dlt-original-timestamp" ->
+                    content.length == Long.BYTES ? Instant.ofEpochMilli(number.getLong()) : null;
+                default -> null;
+            };
+            return decoded == null ? content : decoded.toString().getBytes(UTF_8);
+        }
+    }
+
+    public static Message of(ConsumerRecord<byte[], byte[]> record) {
+        Header[] all = record.headers().toArray();
+        var headers = Stream.of(all).limit(MAX_HEADERS).map(Field::of).toList();
+        return new Message(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                Instant.ofEpochMilli(record.timestamp()),
+                Payload.of(record.key(), MAX_FIELD_BYTES),
+                Payload.of(record.value(), MAX_VALUE_BYTES).indented(),
+                headers,
+                all.length - headers.size());
+    }
+
+    /// Unique in the cluster: `orders_events-2@15`.
+    public String place() {
+        return topic + "-" + partition + "@" + offset;
+    }
+
+    /// The last header of this name, or "".
+    public String header(String name) {
+        return headers.reversed().stream()
+                .filter(field -> field.name.text().equals(name))
+                .findFirst()
+                .map(field -> field.content.text() + (field.content.isCut() ? "…" : ""))
+                .orElse("");
+    }
+
+    public String type() {
+        return header("ce_type");
+    }
+
+    /// Why it is a dead letter, or "".
+    public String cause() {
+        return header("kafka_dlt-exception-message");
+    }
+}

@@ -1,0 +1,157 @@
+package io.highwater.console.kafka.record;
+
+import io.highwater.console.kafka.Clients;
+import io.highwater.console.kafka.Partition;
+import io.highwater.console.kafka.Topics;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.kafka.Scan;
+import io.highwater.kafka.Scan.Range;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.springframework.stereotype.Component;
+
+/// Reads committed records, a page at a time.
+@Component
+public final class Records {
+    private static final int PAGE = 20;
+    private static final int MAX_PARTITIONS = 100;
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final Clients clients;
+    private final Topics topics;
+
+    /// @param unread partitions that may have further records: without a leader, too slow, or too many
+    public record Page(List<Message> messages, int unread) {
+        /// 0 for an empty page.
+        public long firstOffset() {
+            return messages.stream().mapToLong(Message::offset).min().orElse(0);
+        }
+
+        /// 0 for an empty page.
+        public long nextOffset() {
+            return messages.stream().mapToLong(Message::offset).max().orElse(-1) + 1;
+        }
+
+        public boolean isFull() {
+            return messages.size() == PAGE;
+        }
+    }
+
+    Records(Clients clients, Topics topics) {
+        this.clients = clients;
+        this.topics = topics;
+    }
+
+    /// The records of one partition are in the order of their offsets, those of several in that of their times.
+    public Page read(List<Partition> partitions, Start start) {
+        Map<TopicPartition, Range> all = ranges(partitions, start);
+        var filled = all.entrySet().stream()
+                .filter(range -> !range.getValue().isEmpty())
+                .sorted(Comparator.comparingInt(range -> range.getKey().partition()))
+                .toList();
+        var chosen =
+                filled.stream().limit(MAX_PARTITIONS).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Comparator<Message> order = partitions.size() == 1
+                ? Comparator.comparingLong(Message::offset)
+                : Comparator.comparing(Message::at)
+                        .thenComparingInt(Message::partition)
+                        .thenComparingLong(Message::offset);
+        Page page = start instanceof Start.Before ? backwards(chosen, order.reversed()) : forwards(chosen, order);
+        int leaderless = partitions.size() - all.size();
+        return new Page(page.messages, page.unread + leaderless + filled.size() - chosen.size());
+    }
+
+    /// The whole value of one record; empty when it is null.
+    public byte[] value(Partition partition, long offset) {
+        var ranges = ranges(List.of(partition), new Start.At(offset));
+        ranges.replaceAll((_, range) -> new Range(range.start(), Math.min(range.end(), offset + 1)));
+        var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        if (!scan(ranges, found::add).isEmpty()) {
+            throw ProblemException.unavailable("The record could not be read in time.");
+        }
+        if (found.isEmpty()) {
+            throw ProblemException.missing("There is no record at offset %s.".formatted(offset));
+        }
+        return Objects.requireNonNullElse(found.getFirst().value(), new byte[0]);
+    }
+
+    /// As [Scan#read], for two seconds at most.
+    public Map<TopicPartition, Range> scan(
+            Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
+        return ranges.values().stream().allMatch(Range::isEmpty)
+                ? Map.of()
+                : clients.consumer(consumer -> new Scan(consumer, PATIENCE).read(ranges, visitor));
+    }
+
+    private Map<TopicPartition, Range> ranges(List<Partition> partitions, Start start) {
+        var ranges = topics.ranges(partitions, IsolationLevel.READ_COMMITTED);
+        switch (start) {
+            case Start.Before(long offset) ->
+                ranges.replaceAll((_, all) -> new Range(all.start(), Math.min(offset, all.end())));
+            case Start.At(long offset) ->
+                ranges.replaceAll((_, all) -> new Range(Math.max(offset, all.start()), all.end()));
+            case Start.Since(Instant time) -> {
+                var starts = topics.offsetsAt(partitions, time);
+                ranges.replaceAll((id, all) -> new Range(starts.getOrDefault(id, all.end()), all.end()));
+            }
+        }
+        return ranges;
+    }
+
+    private Page forwards(Map<TopicPartition, Range> ranges, Comparator<Message> order) {
+        var best = new Best(order);
+        int unread = scan(ranges, record -> best.offer(record) < PAGE).size();
+        return new Page(List.copyOf(best.messages), unread);
+    }
+
+    /// Markers, aborted records and compaction leave gaps, so it goes back in growing steps until it has enough.
+    private Page backwards(Map<TopicPartition, Range> ranges, Comparator<Message> order) {
+        var best = new Best(order);
+        var left = new HashMap<>(ranges);
+        for (long step = PAGE; !left.isEmpty(); step *= 2) {
+            long length = step;
+            var tails = new HashMap<>(left);
+            tails.replaceAll((_, range) -> new Range(Math.max(range.start(), range.end() - length), range.end()));
+            if (!scan(tails, record -> best.offer(record) > 0).isEmpty()) {
+                break;
+            }
+            left.replaceAll((_, range) -> new Range(range.start(), range.end() - length));
+            left.entrySet()
+                    .removeIf(rest -> rest.getValue().isEmpty()
+                            || best.seen.getOrDefault(rest.getKey().partition(), 0) >= PAGE);
+        }
+        return new Page(List.copyOf(best.messages), left.size());
+    }
+
+    /// The first page of the records that it was offered.
+    private static final class Best {
+        final NavigableSet<Message> messages;
+        final Map<Integer, Integer> seen = new HashMap<>();
+
+        Best(Comparator<Message> order) {
+            messages = new TreeSet<>(order);
+        }
+
+        /// Returns how many records of this partition it has seen.
+        int offer(ConsumerRecord<byte[], byte[]> record) {
+            messages.add(Message.of(record));
+            if (messages.size() > PAGE) {
+                messages.pollLast();
+            }
+            return seen.merge(record.partition(), 1, Integer::sum);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.highwater.console.page.attention;
+
+import io.highwater.console.kafka.record.Message;
+import io.highwater.kafka.redrive.DeadLetter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/// The dead letters of one topic: all are counted, and the first that can be written back are kept.
+final class Pile {
+    private final String origin;
+    private final int most;
+    private final NavigableSet<Message> first =
+            new TreeSet<>(Comparator.comparingLong(Message::offset).thenComparingInt(Message::partition));
+    private int count;
+    private int staying;
+
+    Pile(String origin, int most) {
+        this.origin = origin;
+        this.most = most;
+    }
+
+    void add(DeadLetter letter) {
+        count++;
+        if (letter.staysForGood()) {
+            staying++;
+        } else if (first.size() < most
+                || letter.message().offset() <= first.last().offset()) {
+            first.add(Message.of(letter.message()));
+            if (first.size() > most) {
+                first.pollLast();
+            }
+        }
+    }
+
+    String origin() {
+        return origin;
+    }
+
+    List<Message> messages() {
+        return List.copyOf(first);
+    }
+
+    int count() {
+        return count;
+    }
+
+    /// Those that came back too often.
+    int staying() {
+        return staying;
+    }
+
+    int more() {
+        return count - staying - first.size();
+    }
+}

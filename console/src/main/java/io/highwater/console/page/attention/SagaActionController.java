@@ -1,0 +1,53 @@
+package io.highwater.console.page.attention;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.Reason;
+import io.highwater.console.shop.Saga;
+import io.highwater.console.shop.Sagas;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/// Asks for a reason, then acts on a saga. The orchestrator decides whether the action is possible.
+@Controller
+@RequestMapping("/attention/sagas/{id}/{path}")
+final class SagaActionController {
+    private final Sagas sagas;
+    private final Audit audit;
+
+    SagaActionController(Sagas sagas, Audit audit) {
+        this.sagas = sagas;
+        this.audit = audit;
+    }
+
+    @GetMapping
+    ModelAndView ask(@RequestAttribute Operator operator, @PathVariable UUID id, @PathVariable String path) {
+        var action = SagaAction.at(path);
+        var others =
+                SagaAction.ALL.stream().filter(other -> !other.equals(action)).toList();
+        return new ModelAndView(
+                "attention/saga", Map.of("action", action, "others", others, "saga", sagas.get(operator, id)));
+    }
+
+    @PostMapping
+    String act(
+            @RequestAttribute Operator operator,
+            @PathVariable UUID id,
+            @PathVariable String path,
+            @RequestParam String step,
+            @RequestParam String reason) {
+        var action = SagaAction.at(path);
+        var why = new Reason(reason);
+        Saga saga = sagas.act(operator, id, action.path(), step, why.text());
+        audit.record(operator, "%s: %s of order %s".formatted(action.label(), step, saga.orderId()), why);
+        return "redirect:/orders/" + saga.orderId();
+    }
+}

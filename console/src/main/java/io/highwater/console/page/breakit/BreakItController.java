@@ -1,0 +1,76 @@
+package io.highwater.console.page.breakit;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.Reason;
+import io.highwater.console.kafka.Brokers;
+import io.highwater.console.parts.Parts;
+import io.highwater.console.reading.Readings;
+import io.highwater.console.shop.Orders;
+import java.util.Map;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/// The parts with their buttons, beside the cluster and the latest orders.
+@Controller
+@RequestMapping("/break")
+final class BreakItController {
+    private static final Reason EXPERIMENT = new Reason("Break it");
+    private static final String BACK = "redirect:/break";
+    private static final int LATEST_ORDERS = 8;
+
+    private final Parts parts;
+    private final Brokers brokers;
+    private final Orders orders;
+    private final Audit audit;
+    private final Readings readings;
+
+    BreakItController(Parts parts, Brokers brokers, Orders orders, Audit audit, Readings readings) {
+        this.parts = parts;
+        this.brokers = brokers;
+        this.orders = orders;
+        this.audit = audit;
+        this.readings = readings;
+    }
+
+    @GetMapping
+    ModelAndView show(@RequestAttribute Operator operator) {
+        return new ModelAndView(
+                "break",
+                Map.of(
+                        "parts", readings.start(parts::all, "parts"),
+                        "cluster", readings.start(brokers::describe, "cluster"),
+                        "latest", readings.start(() -> orders.list(operator, "", "", LATEST_ORDERS), "latest orders")));
+    }
+
+    @PostMapping("/{name}/kill")
+    String kill(
+            @RequestAttribute Operator operator,
+            @PathVariable String name,
+            @RequestParam long pid,
+            @RequestParam(defaultValue = "false") boolean keepDown) {
+        parts.kill(name, pid, keepDown);
+        audit.record(operator, "Killed " + name + (keepDown ? " and kept it down" : ""), EXPERIMENT);
+        return BACK;
+    }
+
+    @PostMapping("/{name}/start")
+    String start(@RequestAttribute Operator operator, @PathVariable String name) {
+        parts.start(name);
+        audit.record(operator, "Started " + name, EXPERIMENT);
+        return BACK;
+    }
+
+    @PostMapping("/order")
+    String order(@RequestAttribute Operator operator) {
+        orders.place(operator, "alice", "book");
+        readings.forget();
+        return BACK;
+    }
+}

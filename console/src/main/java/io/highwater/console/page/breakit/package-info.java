@@ -1,0 +1,5 @@
+/// Kills and starts parts, and shows what follows.
+@NullMarked
+package io.highwater.console.page.breakit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.highwater.console.page.cluster;
+
+import io.highwater.console.kafka.Brokers;
+import io.highwater.console.kafka.Configurations;
+import io.highwater.console.reading.Readings;
+import java.util.Map;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.servlet.ModelAndView;
+
+/// The brokers and their settings.
+@Controller
+final class BrokersController {
+    private final Brokers brokers;
+    private final Configurations configurations;
+    private final Readings readings;
+
+    BrokersController(Brokers brokers, Configurations configurations, Readings readings) {
+        this.brokers = brokers;
+        this.configurations = configurations;
+        this.readings = readings;
+    }
+
+    @GetMapping("/cluster")
+    ModelAndView list() {
+        return new ModelAndView("cluster/brokers/list", "cluster", readings.start(brokers::describe, "cluster"));
+    }
+
+    @GetMapping("/cluster/brokers/{id}")
+    ModelAndView show(@PathVariable int id) {
+        var settings = readings.start(() -> configurations.ofBroker(id), "broker settings", id)
+                .required();
+        return new ModelAndView("cluster/brokers/broker", Map.of("id", id, "settings", settings));
+    }
+}

@@ -1,0 +1,47 @@
+package io.highwater.console.page.cluster;
+
+import io.highwater.console.kafka.group.Group;
+import io.highwater.console.kafka.group.Groups;
+import io.highwater.console.reading.Readings;
+import io.highwater.console.reading.Slice;
+import java.util.Map;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/// Groups with their lag and members.
+@Controller
+final class GroupsController {
+    private final Groups groups;
+    private final Readings readings;
+
+    /// A group with one page of its partitions.
+    record Details(Group group, Slice<Group.Position> positions) {}
+
+    GroupsController(Groups groups, Readings readings) {
+        this.groups = groups;
+        this.readings = readings;
+    }
+
+    @GetMapping("/cluster/groups")
+    ModelAndView list(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "1") int page) {
+        return new ModelAndView(
+                "cluster/groups/list",
+                Map.of("q", q, "groups", readings.start(() -> groups.list(q.strip(), page), "groups", q, page)));
+    }
+
+    /// The name is no part of the path, because it can be any text, also `..`.
+    @GetMapping("/cluster/group")
+    ModelAndView show(@RequestParam String name, @RequestParam(defaultValue = "1") int page) {
+        var members = readings.start(() -> Slice.of(groups.members(name), 1), "members", name);
+        var details =
+                readings.start(() -> details(name, page), "group", name, page).required();
+        return new ModelAndView("cluster/groups/group", Map.of("name", name, "details", details, "members", members));
+    }
+
+    private Details details(String name, int page) {
+        Group group = groups.get(name);
+        return new Details(group, Slice.of(group.positions(), page));
+    }
+}

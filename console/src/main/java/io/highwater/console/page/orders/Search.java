@@ -1,0 +1,93 @@
+package io.highwater.console.page.orders;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.console.shop.Order;
+import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.Saga;
+import io.highwater.console.shop.Sagas;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// Finds orders by the id of an order, a user, a saga or a trace. A user's id can look like any of the others.
+@Component
+final class Search {
+    private static final int PAGE = 20;
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern TRACE =
+            Pattern.compile("(?:00-)?(\\p{XDigit}{32})(?:-\\p{XDigit}{16}-\\p{XDigit}{2})?");
+
+    private final Orders orders;
+    private final Sagas sagas;
+
+    /// @param isCut whether there are more orders, to which no cursor leads
+    record Result(List<Order> orders, @Nullable String nextCursor, boolean isCut) {
+        static final Result NOTHING = new Result(List.of(), null, false);
+    }
+
+    Search(Orders orders, Sagas sagas) {
+        this.orders = orders;
+        this.sagas = sagas;
+    }
+
+    /// @param text "" finds all
+    Result find(Operator operator, String text, String cursor) {
+        Result ofUser = ofUser(operator, text, cursor);
+        if (!ofUser.orders.isEmpty()) {
+            return ofUser;
+        }
+        var trace = TRACE.matcher(text.toLowerCase(Locale.ROOT));
+        if (trace.matches()) {
+            return ofTrace(operator, trace.group(1));
+        }
+        return ID.matcher(text).matches() ? byId(operator, UUID.fromString(text)) : Result.NOTHING;
+    }
+
+    private Result ofUser(Operator operator, String userId, String cursor) {
+        // The service refuses a text that cannot be a user's id. For a search, that is no error.
+        return unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, userId, cursor, PAGE))
+                .map(page -> new Result(page.orders(), page.nextCursor(), false))
+                .orElse(Result.NOTHING);
+    }
+
+    private Result ofTrace(Operator operator, String traceId) {
+        Sagas.Found found = sagas.ofTrace(operator, traceId);
+        return new Result(
+                found.items().stream()
+                        .map(Saga::orderId)
+                        .distinct()
+                        .flatMap(id -> order(operator, id).stream())
+                        .toList(),
+                null,
+                found.hasMore());
+    }
+
+    private Result byId(Operator operator, UUID id) {
+        var found = order(operator, id)
+                .or(() -> unless(HttpStatus.NOT_FOUND, () -> sagas.get(operator, id))
+                        .flatMap(saga -> order(operator, saga.orderId())));
+        return new Result(found.stream().toList(), null, false);
+    }
+
+    private Optional<Order> order(Operator operator, UUID id) {
+        return unless(HttpStatus.NOT_FOUND, () -> orders.get(operator, id));
+    }
+
+    private static <T> Optional<T> unless(HttpStatus refusal, Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (ProblemException e) {
+            if (e.status().isSameCodeAs(refusal)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.highwater.console.shop;
+
+import io.highwater.console.access.Operator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
+
+/// The notification service.
+@Component
+public final class Notifications {
+    private final ServiceClient service;
+
+    /// Newest first.
+    ///
+    /// @param next absent when there are no more
+    public record Page(List<Notification> items, @Nullable String next) {}
+
+    /// What a redrive did, or would do.
+    public record Redrive(int selected, int ratePerSecond, List<HeldBack> heldBack) {}
+
+    /// A notification that is selected but cannot be sent again.
+    public record HeldBack(UUID deliveryId, String reason) {}
+
+    Notifications(Environment settings) {
+        service = new ServiceClient("notification-service", settings);
+    }
+
+    /// Oldest first.
+    public List<Notification> ofOrder(Operator operator, UUID orderId) {
+        return service.get(operator, Page.class, "/notifications?orderId={id}", orderId)
+                .items
+                .reversed();
+    }
+
+    public Page parked(Operator operator) {
+        return service.get(operator, Page.class, "/dlq?status=PARKED&limit=20");
+    }
+
+    /// @param orderId "" for the parked notifications of all orders
+    public Redrive dryRun(Operator operator, String orderId) {
+        return service.post(
+                operator, Redrive.class, Map.of("selection", selection(orderId), "dryRun", true), "/dlq/redrive");
+    }
+
+    public Redrive redrive(Operator operator, String orderId, String reason) {
+        var body = Map.of("selection", selection(orderId), "operator", operator.name(), "reason", reason);
+        return service.post(operator, Redrive.class, body, "/dlq/redrive");
+    }
+
+    /// By status instead of ids, so that the second of two operators finds nothing to send.
+    private static Map<String, String> selection(String orderId) {
+        return orderId.isEmpty() ? Map.of("status", "PARKED") : Map.of("status", "PARKED", "orderId", orderId);
+    }
+}

@@ -1,0 +1,46 @@
+package io.highwater.console.web;
+
+import io.highwater.console.reading.ProblemException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import org.springframework.boot.webmvc.autoconfigure.error.ErrorViewResolver;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.bind.MissingServletRequestParameterException;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+import org.springframework.web.servlet.ModelAndView;
+
+/// Answers every failure with a page that says what is wrong.
+@ControllerAdvice
+final class ErrorPages implements ErrorViewResolver {
+    @ExceptionHandler
+    ModelAndView known(ProblemException e) {
+        return page(e.status(), String.valueOf(e.getMessage()));
+    }
+
+    @ExceptionHandler
+    ModelAndView malformed(MethodArgumentTypeMismatchException e) {
+        return page(HttpStatus.BAD_REQUEST, "The value of '%s' is not valid.".formatted(e.getName()));
+    }
+
+    @ExceptionHandler
+    ModelAndView incomplete(MissingServletRequestParameterException e) {
+        return page(HttpStatus.BAD_REQUEST, "'%s' must be given.".formatted(e.getParameterName()));
+    }
+
+    @Override
+    public ModelAndView resolveErrorView(HttpServletRequest request, HttpStatus status, Map<String, Object> model) {
+        return page(
+                status,
+                status.is5xxServerError()
+                        ? "The console failed. Its log has the cause."
+                        : "The console has no page for this request.");
+    }
+
+    private static ModelAndView page(HttpStatusCode status, String problem) {
+        String heading = status instanceof HttpStatus known ? known.getReasonPhrase() : "Error";
+        return new ModelAndView("failure", Map.of("heading", heading, "problem", problem), status);
+    }
+}

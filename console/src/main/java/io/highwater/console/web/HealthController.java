@@ -1,0 +1,15 @@
+package io.highwater.console.web;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Answers where the services do. The console is healthy without them: it is needed most when they are away.
+@RestController
+final class HealthController {
+    @GetMapping(
+            path = {"/actuator/health", "/actuator/health/readiness", "/actuator/health/liveness"},
+            produces = "application/json")
+    String health() {
+        return "{\"status\":\"UP\"}";
+    }
+}

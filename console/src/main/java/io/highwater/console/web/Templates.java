@@ -1,0 +1,66 @@
+package io.highwater.console.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import io.highwater.console.access.Operator;
+import java.io.InputStreamReader;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.View;
+import org.springframework.web.servlet.ViewResolver;
+import org.springframework.web.servlet.view.RedirectView;
+
+/// Renders the Mustache templates in `templates/`. Every value is escaped. Null, "" and 0 count as false.
+@Component("viewResolver")
+final class Templates implements ViewResolver, Ordered {
+    private static final String REDIRECT = "redirect:";
+
+    private final Map<String, Template> compiled = new ConcurrentHashMap<>();
+    private final Mustache.Compiler compiler = Mustache.compiler()
+            .nullValue("")
+            .emptyStringIsFalse(true)
+            .zeroIsFalse(true)
+            .withFormatter(Formats::text)
+            .withLoader(name -> new InputStreamReader(
+                    new ClassPathResource("templates/" + name + ".html").getInputStream(), UTF_8));
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public View resolveViewName(String name, Locale locale) {
+        if (name.startsWith(REDIRECT)) {
+            var redirect = new RedirectView(name.substring(REDIRECT.length()));
+            redirect.setStatusCode(HttpStatus.SEE_OTHER);
+            redirect.setExposeModelAttributes(false);
+            return redirect;
+        }
+        return (model, request, response) -> {
+            var values = new HashMap<String, @Nullable Object>(Formats.LAMBDAS);
+            values.put(Operator.ATTRIBUTE, request.getAttribute(Operator.ATTRIBUTE));
+            values.put("query", Objects.toString(request.getQueryString(), "").replaceAll("(^|&)page=[^&]*", ""));
+            // For the navigation: "in-cluster" and "in-topics" are true in the template "cluster/topics".
+            Stream.of(name.split("/")).forEach(part -> values.put("in-" + part, true));
+            if (model != null) {
+                values.putAll(model);
+            }
+            response.setContentType("text/html;charset=UTF-8");
+            response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            compiled.computeIfAbsent(name, compiler::loadTemplate).execute(values, response.getWriter());
+        };
+    }
+}

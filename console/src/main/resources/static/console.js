@@ -1,0 +1,84 @@
+// Keeps a page up to date by fetching it again, and shows its times in the reader's zone.
+// Pages and forms also work without this script.
+import {HELD, morph} from './morph.js';
+
+const PATIENCE_MS = 15_000;
+const TOAST_MS = 6_000;
+
+const main = document.querySelector('main');
+const live = document.querySelector('#live');
+const toast = document.querySelector('#toast');
+const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+// Swedish writes 2026-01-31 08:00:00, as the server does.
+const clock = new Intl.DateTimeFormat('sv', {dateStyle: 'short', timeStyle: 'medium'});
+const submitting = new Set();
+let toastTimer;
+
+function localize(root) {
+  for (const time of root.querySelectorAll('time')) {
+    const at = new Date(time.dateTime);
+    if (!isNaN(at)) time.textContent = clock.format(at);
+  }
+  root.querySelector('input[name=zone]')?.setAttribute('value', zone);
+}
+
+function say(text) {
+  if (toast.textContent !== text) toast.textContent = text;
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => toast.replaceChildren(), TOAST_MS);
+}
+
+// Shows the answer in place. After a failure the page keeps what it has.
+async function load(url, options) {
+  try {
+    const response = await fetch(url, {...options, signal: AbortSignal.timeout(PATIENCE_MS)});
+    if (response.status === 401) return location.reload();
+    const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+    if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
+    localize(page);
+    morph(main, page.querySelector('main'));
+  } catch {
+    say('The console does not answer. This page may be out of date.');
+  }
+}
+
+async function keepUpToDate() {
+  while (main.dataset.refreshMs) {
+    await new Promise(resolve => setTimeout(resolve, main.dataset.refreshMs));
+    if (!document.hidden && live.ariaPressed === 'true') await load(location.href);
+    labelLive();
+  }
+}
+
+function labelLive() {
+  const whenOn = main.querySelector(HELD) ? 'Held' : 'Live';
+  live.textContent = live.ariaPressed === 'true' ? whenOn : 'Paused';
+}
+
+// A double click acts once. Forms marked with data-stay keep the scroll position and the focus.
+async function submit(event) {
+  const {target: form, submitter} = event;
+  if (form.method !== 'post') return;
+  if (submitting.has(form) || submitter?.ariaDisabled) return event.preventDefault();
+  submitting.add(form);
+  if ('stay' in form.dataset) {
+    event.preventDefault();
+    const body = new URLSearchParams(new FormData(form, submitter));
+    await load(submitter?.getAttribute('formaction') ?? form.action, {method: 'POST', body});
+    submitting.delete(form);
+  }
+}
+
+addEventListener('submit', submit);
+addEventListener('pageshow', () => submitting.clear());
+addEventListener('input', ({target}) => {
+  if (target.dataset.clears) target.form.elements[target.dataset.clears].value = '';
+});
+live.addEventListener('click', () => {
+  live.ariaPressed = String(live.ariaPressed !== 'true');
+  labelLive();
+});
+
+document.querySelector('#zone').textContent = zone;
+localize(main);
+keepUpToDate();

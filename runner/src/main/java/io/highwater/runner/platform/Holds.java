@@ -1,0 +1,44 @@
+package io.highwater.runner.platform;
+
+import io.highwater.files.FileFault;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The files in `run/` through which the console watches parts and keeps them down. `NAME.probe` has the address at
+/// which a part answers. While `NAME.hold` exists, the part is not started again.
+record Holds(RunDirectory directory) {
+    /// A new run starts all of its parts, and may have other ones than the last.
+    void clear() {
+        Path folder = directory.folder("run");
+        try (var files = Files.newDirectoryStream(folder, "*.{probe,hold}")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw unwritable(folder, e);
+        }
+    }
+
+    void offer(Part part) {
+        Ports ports = directory.ports();
+        String address = part.health() instanceof Health.Http(URI page)
+                ? page.toString()
+                : "tcp://localhost:" + ports.of(part.name());
+        Path file = directory.folder("run").resolve(part.name() + ".probe");
+        try {
+            Files.writeString(file, address + "\n");
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
+    }
+
+    boolean isHeld(Part part) {
+        return Files.exists(directory.folder("run").resolve(part.name() + ".hold"));
+    }
+
+    private static PlatformException unwritable(Path path, IOException cause) {
+        return new PlatformException("cannot write " + path + ": " + FileFault.reason(path, cause), cause);
+    }
+}
