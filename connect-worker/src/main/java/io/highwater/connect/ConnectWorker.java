@@ -1,6 +1,7 @@
 package io.highwater.connect;
 
 import java.io.IOException;
+import java.util.Locale;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 
@@ -9,6 +10,8 @@ public final class ConnectWorker {
     private ConnectWorker() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        // Libraries format numbers for names, SQL and the log in the digits of the region.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         try {
             var settings = WorkerSettings.read(System.getenv());
             var connectors = new Connectors(settings);

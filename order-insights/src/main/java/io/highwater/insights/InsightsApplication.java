@@ -1,5 +1,6 @@
 package io.highwater.insights;
 
+import java.util.Locale;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -8,6 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 @ConfigurationPropertiesScan
 public class InsightsApplication {
     public static void main(String[] arguments) {
+        // Kafka Streams numbers its nodes in the digits of the region, and then refuses Arabic ones.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         SpringApplication.run(InsightsApplication.class, arguments);
     }
 }

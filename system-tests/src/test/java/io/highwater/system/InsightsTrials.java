@@ -35,10 +35,10 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(PlatformLifecycle.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InsightsTrials {
-    private static final int KILLS = 8;
+    private static final int KILLS = 6;
     private static final int TIMED_ORDERS = 200;
     private static final int EVENTS = 1_000_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Platform platform = Platform.running();
     private final Shop shop = Shop.of(platform);

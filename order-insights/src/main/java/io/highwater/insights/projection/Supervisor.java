@@ -89,7 +89,7 @@ public final class Supervisor implements AutoCloseable {
         } catch (InterruptedException | InterruptException _) {
             Thread.currentThread().interrupt();
         } catch (IOException | StreamsException e) {
-            view = view.with("the state in %s cannot be used: %s"
+            view = view.with("Kafka Streams cannot start with the state in %s: %s"
                     .formatted(settings.insights().stateDirectory(), e));
         } catch (ExecutionException | RuntimeException e) {
             view = view.with(settings.explain(e));
