@@ -61,6 +61,7 @@ final class TransactionClient {
     private final Client client;
     private final Map<Byte, Integer> coordinators = new HashMap<>();
     private final Map<TopicPartition, Integer> sequences = new HashMap<>();
+    private final Map<TopicPartition, Topology.Leader> leaders = new HashMap<>();
     private Topology topology;
     private ProducerIdAndEpoch producer = ProducerIdAndEpoch.NONE;
 
@@ -265,8 +266,13 @@ final class TransactionClient {
                 _ -> ErrorCode.NONE.code());
     }
 
+    /// As Kafka's clients do, it never goes back to an earlier leader. That one lacks what its successor acknowledged.
     private IntSupplier leader(TopicPartition partition) {
-        return () -> topology.leaderOf(partition).node();
+        return () -> leaders.merge(
+                        partition,
+                        topology.leaderOf(partition),
+                        (known, told) -> told.epoch() < known.epoch() ? known : told)
+                .node();
     }
 
     private int coordinator() {
