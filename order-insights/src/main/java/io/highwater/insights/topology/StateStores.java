@@ -12,7 +12,6 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowStore;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What each partition keeps in RocksDB, and in a changelog topic of the same name.
 public final class StateStores {
@@ -48,10 +47,10 @@ public final class StateStores {
     static List<StoreBuilder<?>> all() {
         return List.of(
                 table(SEEN, Serdes.Integer()),
-                table(HALVES, json(SagaJoin.Half.class)),
-                table(OUTCOMES, json(Durations.class)),
-                table(TOTALS, json(Totals.class)),
-                windows(MINUTES, MINUTES_KEPT, json(Sales.class)),
+                table(HALVES, StoreFormats.HALF),
+                table(OUTCOMES, StoreFormats.DURATIONS),
+                table(TOTALS, StoreFormats.TOTALS),
+                windows(MINUTES, MINUTES_KEPT, StoreFormats.SALES),
                 windows(ITEMS, ITEMS_KEPT, Serdes.Long()));
     }
 
@@ -78,13 +77,5 @@ public final class StateStores {
         return Stores.windowStoreBuilder(
                         Stores.persistentWindowStore(name, kept.plus(MARGIN), WINDOW, false), Serdes.String(), values)
                 .withCachingEnabled();
-    }
-
-    private static <T> Serde<T> json(Class<T> type) {
-        var writer = JsonMapper.shared().writerFor(type);
-        var reader = JsonMapper.shared().readerFor(type);
-        return Serdes.serdeFrom(
-                (_, value) -> value == null ? null : writer.writeValueAsBytes(value),
-                (_, bytes) -> bytes == null ? null : reader.<T>readValue(bytes));
     }
 }
