@@ -28,7 +28,7 @@ public final class Elections {
 
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         var elections = new Elections(Integer.parseInt(arguments[1]));
-        Turns.take(Integer.parseInt(arguments[0]), (turn, directory) -> elections.measure(turn));
+        Turns.take(Integer.parseInt(arguments[0]), turn -> elections.measure(turn));
     }
 
     private void measure(Turn turn) throws InterruptedException, ExecutionException {

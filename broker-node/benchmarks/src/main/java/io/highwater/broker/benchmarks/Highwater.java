@@ -56,6 +56,11 @@ record Highwater(Path jar, String flushMode, Map<String, String> settings) imple
         return node;
     }
 
+    /// A node without settings.
+    List<String> java() {
+        return java("-XX:AOTCache=" + cache());
+    }
+
     private Path cache() {
         return jar.resolveSibling("broker-server.aot");
     }
@@ -64,7 +69,7 @@ record Highwater(Path jar, String flushMode, Map<String, String> settings) imple
         var command = new ArrayList<>(List.of(
                 PublishedJars.java(),
                 "@" + OPTIONS,
-                "-Xmx128m",
+                "-Xmx" + System.getProperty("highwater.heap", "128m"),
                 cacheOption,
                 "-Xlog:aot=off,cds=off",
                 "-jar",

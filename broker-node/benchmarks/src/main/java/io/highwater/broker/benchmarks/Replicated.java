@@ -1,47 +1,71 @@
 package io.highwater.broker.benchmarks;
 
 import io.highwater.broker.benchmarks.Turns.Turn;
-import io.highwater.broker.benchmarks.failover.Cluster;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
-/// What it costs to have every record on three nodes: latency at 500 records a second, then throughput and the nodes'
-/// processor time at full speed. Three partitions, acks=all.
+/// What it costs to have every record on each node: throughput and processor time at full speed on three partitions,
+/// and latency at 500 records a second. For a single node, also what the disk alone takes at that rate.
 ///
-/// Usage: `Replicated ROUNDS RECORDS`
+/// Usage: `Replicated ROUNDS MEGABYTES`
 public final class Replicated {
-    private static final int SECONDS_OF_STEADY_RATE = 10;
-    private static final int SECONDS_TO_WARM_UP = 5;
+    private static final String TOPIC = "replicated";
+    private static final int PARTITIONS = 3;
+    private static final int STEADY_SECONDS = 4;
+    private static final int WARM_UPS = 3;
+    private static final int FSYNCS = 500;
+    private static final long FSYNC_PERIOD_NS = 2_000_000;
 
-    private final int records;
+    private final int megabytes;
 
-    private Replicated(int records) {
-        this.records = records;
+    private Replicated(int megabytes) {
+        this.megabytes = megabytes;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         var replicated = new Replicated(Integer.parseInt(arguments[1]));
-        Turns.take(Integer.parseInt(arguments[0]), replicated::measure);
+        Turns.takeWarm(Integer.parseInt(arguments[0]), replicated::prepare, replicated::measure);
     }
 
-    private void measure(Turn turn, Path directory) throws IOException, InterruptedException, ExecutionException {
-        String servers = turn.cluster().bootstrapServers();
-        try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-            ReplicatedTopic.create(admin, "replicated", Cluster.NODES);
+    private void prepare(Turn turn) throws IOException, InterruptedException, ExecutionException {
+        try (var admin = Admin.create(turn.client())) {
+            ReplicatedTopic.create(admin, TOPIC, PARTITIONS, turn.cluster().nodes());
         }
-        SteadyRate.of(servers, "replicated", SECONDS_TO_WARM_UP);
-        SteadyRate steady = SteadyRate.of(servers, "replicated", SECONDS_OF_STEADY_RATE);
-        turn.add("p50 ms at 500/s", steady.p50Ms());
-        turn.add("p99 ms at 500/s", steady.p99Ms());
-        double cpuBefore = turn.cpuSeconds();
-        FullSpeed speed = FullSpeed.of(servers, "replicated", records, directory);
-        double gigabytes = (double) records * FullSpeed.RECORD_BYTES / 1e9;
-        turn.add("throughput MB/s", speed.megabytesPerSecond());
-        turn.add("p50 ms at full speed", speed.p50Ms());
-        turn.add("p99 ms at full speed", speed.p99Ms());
-        turn.add("cpu s/GB, all nodes", (turn.cpuSeconds() - cpuBefore) / gigabytes);
+        for (int round = 0; round < WARM_UPS; round++) {
+            measure(turn);
+        }
+    }
+
+    private void measure(Turn turn) throws IOException, InterruptedException, ExecutionException {
+        // What the other broker has left in the page cache is not written during this turn.
+        new ProcessBuilder("sync").start().waitFor();
+        SteadyRate.measure(turn, "", TOPIC, STEADY_SECONDS);
+        if (turn.cluster().nodes() == 1) {
+            turn.add("write and fsync p50 ms", fsyncMs());
+        }
+        Flood.measure(turn, List.of(TOPIC), megabytes);
+        turn.add("memory MiB, all nodes", turn.residentMebibytes());
+    }
+
+    private static double fsyncMs() throws IOException {
+        try (var file = FileChannel.open(
+                ScratchFolder.create("fsync").resolve("file"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            var ms = new double[FSYNCS];
+            for (int number = 0; number < FSYNCS; number++) {
+                long beginNs = System.nanoTime();
+                file.write(ByteBuffer.allocate(FullSpeed.RECORD_BYTES));
+                file.force(false);
+                ms[number] = (System.nanoTime() - beginNs) / 1e6;
+                SteadyRate.sleepUntil(beginNs + FSYNC_PERIOD_NS);
+            }
+            Arrays.sort(ms);
+            return ms[FSYNCS / 2];
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.highwater.broker.benchmarks;
 import io.highwater.broker.benchmarks.failover.Cluster;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -12,15 +11,15 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// A topic on all three nodes of a cluster, of which two must have a record before it is acknowledged.
+/// A topic with a replica on each node of a cluster.
 record ReplicatedTopic(Admin admin, String name) {
-    private static final Map<String, String> SETTINGS = Map.of("min.insync.replicas", "2");
-    private static final int PATIENCE_SECONDS = 120;
+
+    private static final int PATIENCE_SECONDS = 600;
 
     /// Leaders as the cluster distributes them. Returns when all replicas are in sync.
-    static ReplicatedTopic create(Admin admin, String name, int partitions)
+    static ReplicatedTopic create(Admin admin, String name, int partitions, int nodes)
             throws InterruptedException, ExecutionException {
-        return create(admin, new NewTopic(name, partitions, (short) Cluster.NODES));
+        return create(admin, new NewTopic(name, partitions, (short) nodes), nodes);
     }
 
     /// One node leads all partitions. Returns when all replicas are in sync.
@@ -31,15 +30,15 @@ record ReplicatedTopic(Admin admin, String name) {
         for (int partition = 0; partition < partitions; partition++) {
             assignments.put(partition, replicas);
         }
-        return create(admin, new NewTopic(name, assignments));
+        return create(admin, new NewTopic(name, assignments), Cluster.NODES);
     }
 
-    private static ReplicatedTopic create(Admin admin, NewTopic newTopic)
+    private static ReplicatedTopic create(Admin admin, NewTopic newTopic, int nodes)
             throws InterruptedException, ExecutionException {
-        awaitNodes(admin);
-        admin.createTopics(List.of(newTopic.configs(SETTINGS))).all().get();
+        awaitNodes(admin, nodes);
+        admin.createTopics(List.of(newTopic)).all().get();
         var topic = new ReplicatedTopic(admin, newTopic.name());
-        topic.await(partition -> partition.isr().size() == Cluster.NODES);
+        topic.await(partition -> partition.isr().size() == nodes);
         return topic;
     }
 
@@ -70,8 +69,8 @@ record ReplicatedTopic(Admin admin, String name) {
         }
     }
 
-    private static void awaitNodes(Admin admin) throws InterruptedException, ExecutionException {
-        while (admin.describeCluster().nodes().get().size() < Cluster.NODES) {
+    private static void awaitNodes(Admin admin, int nodes) throws InterruptedException, ExecutionException {
+        while (admin.describeCluster().nodes().get().size() < nodes) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
     }

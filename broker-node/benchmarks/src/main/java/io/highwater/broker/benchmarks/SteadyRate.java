@@ -1,55 +1,87 @@
 package io.highwater.broker.benchmarks;
 
+import io.highwater.broker.benchmarks.Turns.Turn;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// How long a producer waits for an acknowledgement when there is no queue: records of 1 KiB with acks=all, one after
-/// the other at a rate that both brokers bear.
-///
-/// `kafka-producer-perf-test` knows whole milliseconds only, too coarse here.
-record SteadyRate(double p50Ms, double p99Ms) {
+/// Latency without a queue: 500 records of 1 KiB a second to one partition, with acks=all and `linger.ms=0`, and a
+/// consumer at its end. `kafka-producer-perf-test` knows whole milliseconds only, too coarse here.
+final class SteadyRate {
     private static final int PER_SECOND = 500;
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
 
-    static SteadyRate of(String bootstrapServers, String topic, int seconds)
+    /// Not counted, because the clients connect meanwhile.
+    private static final int LEAD_IN = PER_SECOND;
+
+    private SteadyRate() {}
+
+    /// @param label comes before the name of each figure
+    static void measure(Turn turn, String label, String topic, int seconds)
             throws InterruptedException, ExecutionException {
-        try (var producer = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", bootstrapServers, "acks", "all"),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            var waitedNs = new long[PER_SECOND * seconds];
-            long begin = System.nanoTime();
-            var answers = new Future<?>[waitedNs.length];
-            for (int i = 0; i < waitedNs.length; i++) {
-                // What is sent late has waited since it was due.
-                long due = begin + i * TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
-                sleepUntil(due);
-                int index = i;
-                answers[i] = producer.send(
-                        new ProducerRecord<>(topic, new byte[FullSpeed.RECORD_BYTES]),
-                        (metadata, error) -> waitedNs[index] = System.nanoTime() - due);
+        Map<String, Object> client = turn.client();
+        client.put("linger.ms", 0);
+        var partition = new TopicPartition(topic, 0);
+        var acknowledgedNs = new long[LEAD_IN + PER_SECOND * seconds];
+        try (var producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
+                var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            var record = new ProducerRecord<byte[], byte[]>(topic, 0, null, new byte[FullSpeed.RECORD_BYTES]);
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, producer.send(record).get().offset() + 1);
+            var readNs = CompletableFuture.supplyAsync(
+                    () -> read(consumer, acknowledgedNs.length),
+                    task -> Thread.ofPlatform().daemon().start(task));
+            long beginNs = System.nanoTime();
+            var answers = new ArrayList<Future<?>>();
+            for (int number : IntStream.range(0, acknowledgedNs.length).toArray()) {
+                sleepUntil(beginNs + number * PERIOD_NS);
+                answers.add(producer.send(record, (_, _) -> acknowledgedNs[number] = System.nanoTime()));
             }
             for (Future<?> answer : answers) {
                 answer.get();
             }
-            Arrays.sort(waitedNs);
-            return new SteadyRate(percentile(waitedNs, 50), percentile(waitedNs, 99));
+            report(turn, label + "end to end", beginNs, readNs.get());
+            report(turn, label + "acknowledged", beginNs, acknowledgedNs);
         }
     }
 
-    private static void sleepUntil(long due) {
-        for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+    private static long[] read(KafkaConsumer<?, ?> consumer, int records) {
+        var readNs = new long[records];
+        for (int read = 0; read < records; ) {
+            int more = consumer.poll(Duration.ofSeconds(1)).count();
+            Arrays.fill(readNs, read, read + more, System.nanoTime());
+            read += more;
+        }
+        return readNs;
+    }
+
+    /// What is sent late has waited since it was due.
+    private static void report(Turn turn, String figure, long beginNs, long[] doneNs) {
+        double[] ms = IntStream.range(LEAD_IN, doneNs.length)
+                .mapToDouble(number -> (doneNs[number] - beginNs - number * PERIOD_NS) / 1e6)
+                .sorted()
+                .toArray();
+        turn.add(figure + " p50 ms", ms[ms.length / 2]);
+        turn.add(figure + " p99 ms", ms[ms.length * 99 / 100]);
+    }
+
+    static void sleepUntil(long dueNs) {
+        for (long left = dueNs - System.nanoTime(); left > 0; left = dueNs - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
-    }
-
-    private static double percentile(long[] sortedNs, int percent) {
-        return sortedNs[(sortedNs.length - 1) * percent / 100] / 1e6;
     }
 }

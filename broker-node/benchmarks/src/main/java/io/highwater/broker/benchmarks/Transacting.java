@@ -46,10 +46,10 @@ public final class Transacting {
             onOneNode(rounds, seconds);
             return;
         }
-        Turns.take(rounds, (turn, _) -> {
+        Turns.take(rounds, turn -> {
             String servers = turn.cluster().bootstrapServers();
             try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-                ReplicatedTopic.create(admin, TOPIC, PARTITIONS);
+                ReplicatedTopic.create(admin, TOPIC, PARTITIONS, Cluster.NODES);
             }
             new Transacting(servers, turn::add).measure(seconds);
         });

@@ -1,44 +1,55 @@
 package io.highwater.broker.benchmarks;
 
-import io.highwater.broker.benchmarks.failover.ApacheCluster;
 import io.highwater.broker.benchmarks.failover.Cluster;
-import io.highwater.broker.benchmarks.failover.HighwaterCluster;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.ToDoubleFunction;
 
-/// Three nodes of ours and three of Apache Kafka, one cluster after the other, each new in every round. Both keep
-/// what was acknowledged in the page caches of several nodes. Apache Kafka has the JVM flags of its start script.
-///
-/// `-Dclusters=highwater` leaves the other out.
+/// Measures the clusters of the [Setup] in turns. Prints every figure, medians last.
 final class Turns {
     /// What is done with each cluster.
     interface Measurement {
-        /// @param directory is deleted afterwards
-        void take(Turn turn, Path directory) throws IOException, InterruptedException, ExecutionException;
+        void take(Turn turn) throws IOException, InterruptedException, ExecutionException;
     }
 
     /// One cluster in one round.
-    record Turn(Cluster cluster, int round, Figures figures) {
+    ///
+    /// @param round from 1; the figures of a warm-up are dropped
+    record Turn(Setup setup, Cluster cluster, int round, Figures figures) {
         void add(String figure, double value) {
-            figures.add(round, cluster.name(), figure, value);
+            if (round > 0) {
+                figures.add(round, cluster.name(), figure, value);
+            }
+        }
+
+        Turn inRound(int other) {
+            return new Turn(setup, cluster, other, figures);
+        }
+
+        /// Properties for a client, which the caller may change.
+        Map<String, Object> client() {
+            var client = new HashMap<String, Object>(setup.client());
+            client.put("bootstrap.servers", cluster.bootstrapServers());
+            return client;
         }
 
         /// Of all nodes since they started.
         double cpuSeconds() throws IOException {
-            double sum = 0;
-            for (int node = 1; node <= Cluster.NODES; node++) {
-                sum += ProcessUsage.of(cluster.pid(node)).cpuSeconds();
-            }
-            return sum;
+            return sum(ProcessUsage::cpuSeconds);
         }
 
         /// Of all nodes.
         double residentMebibytes() throws IOException {
+            return sum(ProcessUsage::residentMebibytes);
+        }
+
+        private double sum(ToDoubleFunction<ProcessUsage> figure) throws IOException {
             double sum = 0;
-            for (int node = 1; node <= Cluster.NODES; node++) {
-                sum += ProcessUsage.of(cluster.pid(node)).residentMebibytes();
+            for (int node = 1; node <= cluster.nodes(); node++) {
+                sum += figure.applyAsDouble(ProcessUsage.of(cluster.pid(node)));
             }
             return sum;
         }
@@ -46,29 +57,39 @@ final class Turns {
 
     private Turns() {}
 
-    /// Prints every figure, medians last.
+    /// Each turn has a new cluster, and the machine for itself.
     static void take(int rounds, Measurement measurement) throws IOException, InterruptedException, ExecutionException {
+        var setup = Setup.read();
         var figures = new Figures();
-        List<String> names =
-                List.of(System.getProperty("clusters", "highwater,apache-kafka").split(",", -1));
         for (int round = 1; round <= rounds; round++) {
-            for (String name : names) {
-                Path directory = ScratchFolder.create("benchmark");
-                try (Cluster cluster = start(name, directory)) {
-                    measurement.take(new Turn(cluster, round, figures), directory);
+            for (String name : setup.clusters()) {
+                try (Cluster cluster = setup.start(name)) {
+                    measurement.take(new Turn(setup, cluster, round, figures));
                 }
             }
         }
         figures.printMedians();
     }
 
-    private static Cluster start(String name, Path directory) throws IOException, InterruptedException {
-        return switch (name) {
-            case "highwater" ->
-                HighwaterCluster.startDirect(
-                        Path.of(System.getProperty("broker.jar")).toRealPath(), directory);
-            case "apache-kafka" -> new ApacheCluster(directory, ApacheKafkaContestant.START_SCRIPT);
-            default -> throw new IllegalArgumentException("clusters are highwater and apache-kafka, not " + name);
-        };
+    /// The clusters run through all rounds, so their JVMs are warm. Each idles during the turn of the other.
+    static void takeWarm(int rounds, Measurement preparation, Measurement measurement)
+            throws IOException, InterruptedException, ExecutionException {
+        var setup = Setup.read();
+        var figures = new Figures();
+        var turns = new ArrayList<Turn>();
+        try {
+            for (String name : setup.clusters()) {
+                turns.add(new Turn(setup, setup.start(name), 0, figures));
+                preparation.take(turns.getLast());
+            }
+            for (int round = 1; round <= rounds; round++) {
+                for (Turn turn : turns) {
+                    measurement.take(turn.inRound(round));
+                }
+            }
+        } finally {
+            turns.forEach(turn -> turn.cluster().close());
+        }
+        figures.printMedians();
     }
 }

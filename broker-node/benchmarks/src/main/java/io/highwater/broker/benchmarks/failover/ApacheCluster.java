@@ -1,21 +1,31 @@
 package io.highwater.broker.benchmarks.failover;
 
 import io.highwater.testing.kafka.ApacheKafka;
+import io.highwater.testing.kafka.ApacheKafkaNode;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Three nodes of Apache Kafka with its own defaults.
+/// Nodes of Apache Kafka with its own defaults.
 public final class ApacheCluster implements Cluster {
     private final ApacheKafka kafka;
 
     /// Starts the nodes and returns when each of them answers.
     public ApacheCluster(Path directory, List<String> jvmArguments) throws IOException, InterruptedException {
-        this.kafka = ApacheKafka.start(ApacheKafkaSettings.in(directory)
+        this(ApacheKafkaSettings.in(directory)
                 .withNodes(NODES)
                 .withProperty("min.insync.replicas", "2")
                 .withJvmArguments(jvmArguments.toArray(String[]::new)));
+    }
+
+    public ApacheCluster(ApacheKafkaSettings settings) throws IOException, InterruptedException {
+        this.kafka = ApacheKafka.start(settings);
+    }
+
+    @Override
+    public int nodes() {
+        return kafka.nodes().size();
     }
 
     @Override
@@ -45,6 +55,6 @@ public final class ApacheCluster implements Cluster {
 
     @Override
     public void close() {
-        kafka.close();
+        kafka.nodes().forEach(ApacheKafkaNode::kill);
     }
 }

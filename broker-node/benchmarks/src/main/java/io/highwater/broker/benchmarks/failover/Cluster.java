@@ -2,11 +2,14 @@ package io.highwater.broker.benchmarks.failover;
 
 import java.io.IOException;
 
-/// Three nodes that can be hurt. Ids count from 1.
+/// Nodes that can be hurt. Ids count from 1.
 public interface Cluster extends AutoCloseable {
+    /// Unless a benchmark asks for another number.
     int NODES = 3;
 
     String name();
+
+    int nodes();
 
     /// Every node, for clients.
     String bootstrapServers();

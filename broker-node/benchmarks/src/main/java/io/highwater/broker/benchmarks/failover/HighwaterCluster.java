@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Three packaged brokers. Clients and the nodes themselves reach each of them through [Links], so that one can be cut
+/// Packaged brokers. Clients and the nodes themselves reach each of them through [Links], so that one can be cut
 /// off, or directly, where the time on the way counts.
 ///
 /// Thread-safety: none; one owner.
 public final class HighwaterCluster implements Cluster {
     private static final int SECONDS_TO_STOP = 30;
 
-    private final Path jar;
+    private final List<String> java;
     private final Path directory;
     private final List<String> settings;
     private final String clusterId = Uuid.randomUuid().toString();
@@ -32,28 +32,43 @@ public final class HighwaterCluster implements Cluster {
     private final @Nullable Links links;
     private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
 
-    private HighwaterCluster(Path jar, Path directory, boolean isDirect, List<String> settings) throws IOException {
-        this.jar = jar;
+    private HighwaterCluster(List<String> java, int nodes, Path directory, boolean isDirect, List<String> settings)
+            throws IOException {
+        this.java = java;
         this.directory = directory;
         this.settings = settings;
-        this.ports = freePorts();
+        this.ports = freePorts(nodes);
         this.links = isDirect ? null : new Links(ports, node -> processes.containsKey(node) ? pid(node) : -1);
     }
 
-    /// Starts the nodes and does not wait for them.
+    /// Starts three nodes and does not wait for them.
     ///
     /// @param settings more of them, as `key=value`
     public static HighwaterCluster start(Path jar, Path directory, String... settings) throws IOException {
-        return start(new HighwaterCluster(jar, directory, false, List.of(settings)));
+        return start(new HighwaterCluster(shortLived(jar), NODES, directory, false, List.of(settings)));
+    }
+
+    /// The command of a node that is killed every few seconds: the second compiler would only take its cores.
+    static List<String> shortLived(Path jar) {
+        return List.of(
+                PublishedJars.java(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx160m",
+                "-jar",
+                jar.toString());
     }
 
     /// As [#start], but no node can be disconnected: there are no [#links].
-    public static HighwaterCluster startDirect(Path jar, Path directory, String... settings) throws IOException {
-        return start(new HighwaterCluster(jar, directory, true, List.of(settings)));
+    ///
+    /// @param java the command of a node, without settings
+    public static HighwaterCluster startDirect(List<String> java, int nodes, Path directory, List<String> settings)
+            throws IOException {
+        return start(new HighwaterCluster(java, nodes, directory, true, settings));
     }
 
     private static HighwaterCluster start(HighwaterCluster cluster) throws IOException {
-        for (int node = 1; node <= NODES; node++) {
+        for (int node = 1; node <= cluster.nodes(); node++) {
             cluster.start(node);
         }
         return cluster;
@@ -65,8 +80,13 @@ public final class HighwaterCluster implements Cluster {
     }
 
     @Override
+    public int nodes() {
+        return ports.size();
+    }
+
+    @Override
     public String bootstrapServers() {
-        return IntStream.rangeClosed(1, NODES).mapToObj(this::address).collect(Collectors.joining(","));
+        return IntStream.rangeClosed(1, nodes()).mapToObj(this::address).collect(Collectors.joining(","));
     }
 
     /// Where one node is reached.
@@ -105,15 +125,10 @@ public final class HighwaterCluster implements Cluster {
     @Override
     public void start(int node) throws IOException {
         Path home = Files.createDirectories(directory.resolve("node-" + node));
-        String voters = IntStream.rangeClosed(1, NODES)
+        String voters = IntStream.rangeClosed(1, nodes())
                 .mapToObj(id -> id + "@" + address(id))
                 .collect(Collectors.joining(","));
-        var command =
-                new ArrayList<>(List.of(PublishedJars.java(), "-XX:+UseSerialGC", "-Xmx160m", "-jar", jar.toString()));
-        // Nodes behind links are killed every few seconds: the second compiler would only take their cores.
-        if (links != null) {
-            command.add(1, "-XX:TieredStopAtLevel=1");
-        }
+        var command = new ArrayList<>(java);
         var all = new ArrayList<>(List.of(
                 "node.id=" + node,
                 "listeners=PLAINTEXT://127.0.0.1:" + ports.get(node - 1),
@@ -122,10 +137,9 @@ public final class HighwaterCluster implements Cluster {
                 "highwater.cluster.id=" + clusterId,
                 "highwater.http.port=-1",
                 "log.dirs=" + home.resolve("data"),
-                "flush.mode=page-cache",
-                "default.replication.factor=3",
-                "min.insync.replicas=2",
-                "offsets.topic.replication.factor=3"));
+                "default.replication.factor=" + nodes(),
+                "min.insync.replicas=" + (nodes() / 2 + 1),
+                "offsets.topic.replication.factor=" + nodes()));
         all.addAll(settings);
         all.forEach(setting -> command.addAll(List.of("--override", setting)));
         processes.put(
@@ -158,10 +172,10 @@ public final class HighwaterCluster implements Cluster {
         return process;
     }
 
-    private static List<Integer> freePorts() throws IOException {
+    private static List<Integer> freePorts(int nodes) throws IOException {
         var held = new ArrayList<ServerSocket>();
         try {
-            for (int node = 1; node <= NODES; node++) {
+            for (int node = 1; node <= nodes; node++) {
                 held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
             return held.stream().map(ServerSocket::getLocalPort).toList();

@@ -28,7 +28,8 @@ class RollingUpgrade {
     void nothingIsLostAndTheClusterTakesTransactionsAfterwards(@TempDir Path directory) throws Exception {
         Path jar =
                 Files.createSymbolicLink(directory.resolve("broker.jar"), Path.of(System.getProperty("released.jar")));
-        try (var cluster = HighwaterCluster.startDirect(jar, directory);
+        try (var cluster = HighwaterCluster.startDirect(
+                        HighwaterCluster.shortLived(jar), Cluster.NODES, directory, List.of());
                 var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             Round.create(cluster, TOPIC);
             Round.awaitWhole(cluster, TOPIC);

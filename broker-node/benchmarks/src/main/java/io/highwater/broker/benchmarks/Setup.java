@@ -1,0 +1,88 @@
+package io.highwater.broker.benchmarks;
+
+import io.highwater.broker.benchmarks.failover.ApacheCluster;
+import io.highwater.broker.benchmarks.failover.Cluster;
+import io.highwater.broker.benchmarks.failover.HighwaterCluster;
+import io.highwater.testing.kafka.ApacheKafkaSettings;
+import io.highwater.testing.kafka.Certificates;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have their default settings
+/// and the JVM options of their start scripts.
+///
+/// @param certificates for TLS with clients and between the nodes
+record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
+    static Setup read() throws IOException, InterruptedException {
+        return new Setup(
+                List.of(System.getProperty("clusters", "highwater,apache-kafka").split(",", -1)),
+                Integer.getInteger("nodes", Cluster.NODES),
+                Boolean.getBoolean("tls")
+                        ? Optional.of(Certificates.create(ScratchFolder.create("certificates"), "broker"))
+                        : Optional.empty());
+    }
+
+    Cluster start(String name) throws IOException, InterruptedException {
+        Path directory = ScratchFolder.create("benchmark");
+        return switch (name) {
+            case "highwater" -> highwater(directory);
+            case "apache-kafka" -> apacheKafka(directory);
+            default -> throw new IllegalArgumentException("clusters are highwater and apache-kafka, not " + name);
+        };
+    }
+
+    Map<String, String> client() {
+        return certificates
+                .map(made -> Map.of(
+                        "security.protocol",
+                        "SSL",
+                        "ssl.truststore.location",
+                        made.trustStore().toString(),
+                        "ssl.truststore.password",
+                        Certificates.PASSWORD))
+                .orElse(Map.of());
+    }
+
+    private Cluster highwater(Path directory) throws IOException, InterruptedException {
+        var node = new Highwater(Path.of(System.getProperty("broker.jar")).toRealPath(), "");
+        node.prepare(directory, 0);
+        return HighwaterCluster.startDirect(
+                node.java(),
+                nodes,
+                directory,
+                tls("PLAINTEXT:SSL", "PLAINTEXT").entrySet().stream()
+                        .map(setting -> setting.getKey() + "=" + setting.getValue())
+                        .toList());
+    }
+
+    private Cluster apacheKafka(Path directory) throws IOException, InterruptedException {
+        var settings = ApacheKafkaSettings.in(directory)
+                .withNodes(nodes)
+                .withProperty("min.insync.replicas", String.valueOf(nodes / 2 + 1))
+                .withJvmArguments(ApacheKafkaContestant.START_SCRIPT.toArray(String[]::new));
+        tls("CLIENT:SSL,INTERNAL:SSL,CONTROLLER:SSL", "INTERNAL").forEach(settings::withProperty);
+        client().forEach(settings::withClientProperty);
+        return new ApacheCluster(settings);
+    }
+
+    private Map<String, String> tls(String protocols, String betweenNodes) {
+        return certificates
+                .map(made -> Map.of(
+                        "listener.security.protocol.map",
+                        protocols,
+                        "inter.broker.listener.name",
+                        betweenNodes,
+                        "ssl.keystore.location",
+                        made.keyStore("broker").toString(),
+                        "ssl.keystore.password",
+                        Certificates.PASSWORD,
+                        "ssl.truststore.location",
+                        made.trustStore().toString(),
+                        "ssl.truststore.password",
+                        Certificates.PASSWORD))
+                .orElse(Map.of());
+    }
+}
