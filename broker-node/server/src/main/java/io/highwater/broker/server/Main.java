@@ -59,6 +59,9 @@ public final class Main {
         LineLogging.install();
         // Flight recorder events of every buffer would cost a third of a second at the start.
         System.setProperty("io.netty.jfr.enabled", System.getProperty("io.netty.jfr.enabled", "false"));
+        // Watched buffers are of another class, so the compiler could inline no access to any buffer.
+        System.setProperty(
+                "io.netty.leakDetection.level", System.getProperty("io.netty.leakDetection.level", "disabled"));
         int status = new Main(System.out, System.err, System.getenv()).run(arguments);
         if (status != OK) {
             System.exit(status);

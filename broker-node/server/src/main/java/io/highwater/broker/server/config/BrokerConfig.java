@@ -254,7 +254,13 @@ public final class BrokerConfig {
     /// How many threads serve requests.
     public int shards() {
         int asked = get(Settings.SHARDS);
-        return asked > 0 ? asked : Runtime.getRuntime().availableProcessors();
+        // With more shards than cores, each hop between two of them waits for a core.
+        long nodesHere = voters.stream()
+                .filter(voter -> voter.host().matches("localhost|127(\\.\\d+){3}|\\[?::1]?"))
+                .count();
+        return asked > 0
+                ? asked
+                : (int) Math.max(1, Runtime.getRuntime().availableProcessors() / Math.max(1, nodesHere));
     }
 
     /// Whether an acknowledgement waits for an fsync.

@@ -19,28 +19,37 @@ import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /// One fetch from its request to its response: read, and when there is not enough, park with the partitions and
-/// read again when one of them has more, until there is enough or the time is up.
+/// read again those that have more, until there is enough or the time is up.
 ///
 /// Thread-safety: owned by the shard of the connection; the partitions are asked on theirs.
 final class FetchOperation {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
+    /// Waits from this length on end at a multiple of [#TICK_MS], so that one wake-up answers many idle consumers.
+    private static final long LONG_WAIT_MS = 500;
+
+    private static final long TICK_MS = 32;
     /// A client that asked for a new session and got nothing asks for it again.
     private static final int NO_SESSION = 0;
     /// Older consumers know nothing of reading from a follower (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
 
+    private static final ReadOutcome UNREAD = ReadOutcome.failed(ErrorCode.UNKNOWN_SERVER_ERROR);
+
     private final Node node;
     private final Call call;
     private final FetchSessions.Context context;
-    private final List<Target> targets;
+    private final List<Target> targets = new ArrayList<>();
     private final int minBytes;
     private final int maxBytes;
     private final boolean committedOnly;
@@ -51,17 +60,43 @@ final class FetchOperation {
     private final Racks racks;
     private final String rack;
     private final long deadlineMs;
-    private final FetchWaiter waiter = this::wake;
+    /// To be read: at first all, then those that have woken this fetch or have too few records.
+    private final BitSet due = new BitSet();
+
     private final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
+    /// It stays set once the answer is decided.
     private boolean reading;
-    private boolean wokenMeanwhile;
-    private boolean parked;
+
     /// The timer runs by another clock than the deadline, which may be set back: when it rings, the time is up.
     private boolean expired;
     private Shard.@Nullable Timer timer;
 
-    /// @param partition null when the topic id is not known here
-    private record Target(FetchTarget wanted, @Nullable TopicPartition partition) {}
+    /// One partition, and what it had when it was last read.
+    private final class Target implements FetchWaiter {
+        final int index;
+        final FetchTarget wanted;
+        /// Null when the topic id is not known here.
+        final @Nullable TopicPartition partition;
+
+        ReadOutcome outcome = UNREAD;
+
+        @Nullable
+        Partition parkedAt;
+
+        Target(int index, FetchTarget wanted) {
+            this.index = index;
+            this.wanted = wanted;
+            this.partition = resolve(wanted.key());
+        }
+
+        @Override
+        public void wake() {
+            call.shard().run(() -> {
+                due.set(index);
+                wakeHere();
+            });
+        }
+    }
 
     /// @param rack of a consumer that wants to read from a replica near it; empty for the others
     FetchOperation(
@@ -71,8 +106,7 @@ final class FetchOperation {
         this.node = node;
         this.call = call;
         this.context = context;
-        this.targets =
-                context.targets().stream().map(target -> resolve(node, target)).toList();
+
         this.maxBytes = Math.min(
                 Math.min(request.maxBytes(), node.fetchMaxBytes()),
                 node.quotas().maxFetchBytes(call.client()));
@@ -80,37 +114,41 @@ final class FetchOperation {
         this.committedOnly = request.isolationLevel() == READ_COMMITTED;
         this.isFollower = request.replicaId() >= 0;
         this.leaderOnly = call.version() < FIRST_FROM_FOLLOWERS;
-        this.deadlineMs = call.shard().monotonicMs() + request.maxWaitMs();
+        long askedMs = call.shard().monotonicMs() + request.maxWaitMs();
+        this.deadlineMs = request.maxWaitMs() < LONG_WAIT_MS ? askedMs : Math.ceilDiv(askedMs, TICK_MS) * TICK_MS;
     }
 
     CompletionStage<FetchResponse> start() {
+        for (FetchTarget wanted : context.targets()) {
+            targets.add(new Target(targets.size(), wanted));
+        }
+        due.set(0, targets.size());
         read();
         return response;
     }
 
-    private static Target resolve(Node node, FetchTarget wanted) {
-        FetchTarget.Key key = wanted.key();
-        if (key.topicId().equals(Uuid.ZERO)) {
-            return new Target(wanted, new TopicPartition(key.topic(), key.partition()));
-        }
-        return new Target(
-                wanted,
-                node.metadata()
-                        .topicName(key.topicId())
-                        .map(name -> new TopicPartition(name, key.partition()))
-                        .orElse(null));
+    private @Nullable TopicPartition resolve(FetchTarget.Key key) {
+        String topic = key.topicId().equals(Uuid.ZERO)
+                ? key.topic()
+                : node.metadata().topicName(key.topicId()).orElse(null);
+        return topic == null ? null : new TopicPartition(topic, key.partition());
     }
 
     private void read() {
         reading = true;
-        wokenMeanwhile = false;
+        var looked = new ArrayList<Target>(due.cardinality());
+        for (int index = due.nextSetBit(0); index >= 0; index = due.nextSetBit(index + 1)) {
+            looked.add(targets.get(index));
+        }
+        due.clear();
+        var budget = new ReadBudget(node.shards(), maxBytes);
         boolean mayWait = !expired && call.shard().monotonicMs() < deadlineMs;
-        Gather.gather(call.shard(), targets, this::owner, target -> readOne(target, mayWait))
+        Gather.gather(call.shard(), looked, this::owner, target -> readOne(target, budget, mayWait))
                 .whenComplete((outcomes, error) -> {
                     if (error == null) {
-                        judge(outcomes, mayWait);
+                        judge(looked, outcomes, mayWait);
                     } else {
-                        parked = true;
+
                         unpark();
                         response.completeExceptionally(error);
                     }
@@ -118,52 +156,66 @@ final class FetchOperation {
     }
 
     private Shard owner(Target target) {
-        return target.partition() == null ? call.shard() : node.shards().of(target.partition());
+        return target.partition == null ? call.shard() : node.shards().of(target.partition);
     }
 
     /// On the shard of the partition: reading and parking are one step, so no append can slip between them.
-    private CompletionStage<ReadOutcome> readOne(Target target, boolean mayWait) {
-        if (target.partition() == null) {
+    private CompletionStage<ReadOutcome> readOne(Target target, ReadBudget budget, boolean mayWait) {
+        if (target.partition == null) {
             return CompletableFuture.completedFuture(ReadOutcome.failed(ErrorCode.UNKNOWN_TOPIC_ID));
         }
-        if (!isFollower && !call.may(READ, TOPIC, target.partition().topic())) {
+        if (!isFollower && !call.may(READ, TOPIC, target.partition.topic())) {
             return CompletableFuture.completedFuture(ReadOutcome.failed(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
         }
-        Partition partition = node.partitions().find(target.partition());
+        Partition partition = node.partitions().find(target.partition);
         if (partition == null) {
             return CompletableFuture.completedFuture(
-                    ReadOutcome.failed(node.metadata().missing(target.partition())));
+                    ReadOutcome.failed(node.metadata().missing(target.partition)));
         }
-        FetchTarget wanted = target.wanted();
+        FetchTarget wanted = target.wanted;
         PartitionReader reader = partition.reader();
         ErrorCode refusal = leaderOnly ? reader.checkLeader(wanted.leaderEpoch()) : reader.check(wanted.leaderEpoch());
         if (refusal != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(ReadOutcome.failed(refusal));
         }
         ReadOutcome outcome = reader.read(
-                wanted.offset(), Math.min(wanted.maxBytes(), maxBytes), committedOnly, wanted.lastFetchedEpoch());
+                wanted.offset(),
+                budget.allowance(partition, wanted.maxBytes()),
+                committedOnly,
+                wanted.lastFetchedEpoch());
         if (!rack.isEmpty() && outcome.error() == ErrorCode.NONE) {
             OptionalInt nearest = racks.nearest(rack, reader, wanted.offset());
             if (nearest.isPresent()) {
                 return CompletableFuture.completedFuture(outcome.elsewhere(nearest.getAsInt()));
             }
         }
+        budget.spend(partition, outcome);
         if (mayWait && outcome.error() == ErrorCode.NONE) {
-            partition.park(waiter);
+            partition.park(target);
+            target.parkedAt = partition;
         }
         return CompletableFuture.completedFuture(outcome);
     }
 
-    private void judge(List<ReadOutcome> outcomes, boolean mayWait) {
-        reading = false;
-        parked |= mayWait;
+    private void judge(List<Target> looked, List<ReadOutcome> outcomes, boolean mayWait) {
+
+        for (int index = 0; index < outcomes.size(); index++) {
+            looked.get(index).outcome = outcomes.get(index);
+        }
         if (!mayWait || isEnough(outcomes)) {
             unpark();
-            answer(outcomes);
+            answer();
             return;
         }
-        outcomes.forEach(ReadOutcome::release);
-        if (wokenMeanwhile) {
+        reading = false;
+        boolean isWoken = expired || !due.isEmpty();
+        for (Target target : looked) {
+            if (target.outcome.records().isPresent()) {
+                target.outcome.release();
+                due.set(target.index);
+            }
+        }
+        if (isWoken) {
             read();
         } else if (timer == null) {
             watch();
@@ -198,23 +250,13 @@ final class FetchOperation {
         return bytes >= minBytes;
     }
 
-    /// From a partition's shard: it has more.
-    private void wake() {
-        call.shard().run(this::wakeHere);
-    }
-
     private void expire() {
         expired = true;
         wakeHere();
     }
 
     private void wakeHere() {
-        if (response.isDone()) {
-            return;
-        }
-        if (reading) {
-            wokenMeanwhile = true;
-        } else {
+        if (!reading) {
             read();
         }
     }
@@ -223,24 +265,22 @@ final class FetchOperation {
         if (timer != null) {
             timer.cancel();
         }
-        if (!parked) {
-            return;
-        }
+
+        var byShard = new LinkedHashMap<Shard, List<Target>>();
         for (Target target : targets) {
-            TopicPartition id = target.partition();
-            if (id != null) {
-                node.shards().of(id).run(() -> {
-                    Partition partition = node.partitions().find(id);
-                    if (partition != null) {
-                        partition.unpark(waiter);
-                    }
-                });
+            if (target.parkedAt != null) {
+                byShard.computeIfAbsent(target.parkedAt.shard(), _ -> new ArrayList<>())
+                        .add(target);
             }
         }
+        byShard.forEach((shard, own) -> shard.run(() ->
+                own.forEach(target -> Objects.requireNonNull(target.parkedAt).unpark(target))));
     }
 
     /// A client that is over its quota gets no records, only the time after which it may come back for them.
-    private void answer(List<ReadOutcome> outcomes) {
+    private void answer() {
+        var outcomes = new ArrayList<ReadOutcome>(targets.size());
+        targets.forEach(target -> outcomes.add(target.outcome));
         if (!node.quotas().areInForce()) {
             response.complete(respond(outcomes));
             return;
@@ -272,7 +312,7 @@ final class FetchOperation {
         var topics = new ArrayList<FetchResponse.FetchableTopicResponse>();
         long bytes = 0;
         for (int index = 0; index < outcomes.size(); index++) {
-            FetchTarget.Key key = targets.get(index).wanted().key();
+            FetchTarget.Key key = targets.get(index).wanted.key();
             ReadOutcome outcome = fitting(outcomes.get(index), bytes);
             bytes += outcome.sizeInBytes();
             FetchResponse.PartitionData data = data(key.partition(), outcome);
@@ -288,9 +328,8 @@ final class FetchOperation {
     }
 
     private void count(Target target, ReadOutcome outcome) {
-        if (target.partition() != null && !isFollower) {
-            node.traffic()
-                    .fetched(target.partition().topic(), outcome.sizeInBytes(), outcome.error() != ErrorCode.NONE);
+        if (target.partition != null && !isFollower) {
+            node.traffic().fetched(target.partition.topic(), outcome.sizeInBytes(), outcome.error() != ErrorCode.NONE);
         }
     }
 

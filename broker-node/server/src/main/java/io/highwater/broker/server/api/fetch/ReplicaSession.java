@@ -58,6 +58,8 @@ final class ReplicaSession {
     private long brokerEpoch;
     private long lastUsedNs;
     private @Nullable Fetch current;
+    private Shard.@Nullable Timer timer;
+    private long ringsMs;
 
     /// The request that is being answered.
     private static final class Fetch {
@@ -65,14 +67,13 @@ final class ReplicaSession {
         final boolean full;
         final int maxBytes;
         final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
-        boolean expired;
-        /// Whether a new high watermark is reason enough for an answer.
-        boolean tellsNews;
-        boolean comesBack;
-        Shard.@Nullable Timer timer;
-        Shard.@Nullable Timer newsTimer;
+        final long expiresMs;
+        /// From when on a new high watermark is reason enough for an answer.
+        final long newsMs;
 
-        Fetch(Call call, FetchRequest request, boolean full) {
+        Fetch(Call call, FetchRequest request, boolean full, long nowMs) {
+            this.expiresMs = nowMs + request.maxWaitMs();
+            this.newsMs = request.topics().isEmpty() ? expiresMs : Math.min(expiresMs, nowMs + NEWS_MS);
             this.call = call;
             this.full = full;
             this.maxBytes = request.maxBytes();
@@ -107,7 +108,7 @@ final class ReplicaSession {
         boolean isNew;
         long highWatermark = UNTOLD;
         long logStartOffset = UNTOLD;
-        /// Whether there are records that the follower has to wait for, so as not to take more than its share.
+        /// Whether there may be records that the follower has to wait for, so as not to take more than its share.
         boolean isWithheld;
         boolean isThrottled;
 
@@ -166,12 +167,9 @@ final class ReplicaSession {
         request.forgottenTopicsData()
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> forget(new FetchTarget.Key(topic.topic(), topic.topicId(), partition))));
-        var fetch = new Fetch(call, request, full);
+        var fetch = new Fetch(call, request, full, steadyMs());
         current = fetch;
-        fetch.timer = shard.schedule(request.maxWaitMs(), () -> expire(fetch));
-        if (!request.topics().isEmpty()) {
-            fetch.newsTimer = shard.schedule(NEWS_MS, () -> tellNews(fetch));
-        }
+
         read(fetch);
         return fetch.response;
     }
@@ -220,12 +218,13 @@ final class ReplicaSession {
             }
         }
         List<Followed> looked = List.copyOf(due);
-        Gather.gather(shard, looked, this::owner, entry -> readOne(entry, fetch.maxBytes))
+        var budget = new ReadBudget(node.shards(), fetch.maxBytes);
+        Gather.gather(shard, looked, this::owner, entry -> readOne(entry, budget))
                 .whenComplete((outcomes, error) -> {
                     if (error == null) {
                         judge(fetch, looked, outcomes);
                     } else {
-                        finish(fetch);
+                        finish();
                         fetch.response.completeExceptionally(error);
                     }
                 });
@@ -236,7 +235,7 @@ final class ReplicaSession {
     }
 
     /// On the shard of the partition.
-    private CompletionStage<ReadOutcome> readOne(Followed entry, int maxBytes) {
+    private CompletionStage<ReadOutcome> readOne(Followed entry, ReadBudget budget) {
         // What is appended from now on is reported again.
         entry.isReported.set(false);
         if (entry.partition == null) {
@@ -250,9 +249,14 @@ final class ReplicaSession {
         FetchTarget target = entry.target;
         var fetch = new PartitionReader.ReplicaFetch(
                 replica, brokerEpoch, target.leaderEpoch(), target.offset(), target.lastFetchedEpoch());
-        ReadOutcome outcome = partition.reader().read(fetch, Math.min(target.maxBytes(), maxBytes), entry.isNew);
+        int maxBytes = budget.allowance(partition, target.maxBytes());
+        ReadOutcome outcome = partition.reader().read(fetch, maxBytes, entry.isNew);
         entry.isThrottled = partition.isThrottledFor(replica);
-        entry.isWithheld = entry.isThrottled && outcome.sizeInBytes() > 0 && throttle.waitMs(partition.steadyMs()) > 0;
+        entry.isWithheld = maxBytes == PartitionReader.NO_RECORDS
+                || (entry.isThrottled && outcome.sizeInBytes() > 0 && throttle.waitMs(partition.steadyMs()) > 0);
+        if (!entry.isWithheld) {
+            budget.spend(partition, outcome);
+        }
         if (entry.isNew && outcome.error() == ErrorCode.NONE) {
             partition.watch(entry);
         }
@@ -260,44 +264,50 @@ final class ReplicaSession {
     }
 
     private void judge(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
-        boolean isWorthAnAnswer = fetch.expired || followed.isEmpty();
+        long nowMs = steadyMs();
+        boolean isWorthAnAnswer = nowMs >= fetch.expiresMs || followed.isEmpty();
         for (int index = 0; index < outcomes.size(); index++) {
             looked.get(index).isNew = false;
             isWorthAnAnswer |= isUrgent(outcomes.get(index))
                     || hasDeleted(looked.get(index), outcomes.get(index))
-                    || (fetch.tellsNews && isNews(looked.get(index), outcomes.get(index)));
+                    || (nowMs >= fetch.newsMs && isNews(looked.get(index), outcomes.get(index)));
         }
         if (isWorthAnAnswer) {
-            finish(fetch);
+            finish();
             fetch.response.complete(respond(fetch, looked, outcomes));
             return;
         }
         for (int index = 0; index < outcomes.size(); index++) {
             Followed entry = looked.get(index);
             if (entry.isWithheld) {
-                comeBack(fetch);
+                lookAgainBy(nowMs + Math.max(1, throttle.waitMs(nowMs)));
             } else if (!fetch.full && !isNews(entry, outcomes.get(index))) {
                 due.remove(entry);
             }
             outcomes.get(index).release();
         }
+        lookAgainBy(nowMs < fetch.newsMs ? fetch.newsMs : fetch.expiresMs);
         parked = true;
         if (urgent) {
             read(fetch);
         }
     }
 
-    /// Looks again when a throttled follower may have more.
-    private void comeBack(Fetch fetch) {
-        if (!fetch.comesBack) {
-            fetch.comesBack = true;
-            shard.schedule(Math.max(1, throttle.waitMs(steadyMs())), () -> {
-                fetch.comesBack = false;
-                if (parked && current == fetch) {
-                    read(fetch);
-                }
-            });
+    /// One timer serves all fetches of the session and is left to ring, so a busy follower sets almost none.
+    private void lookAgainBy(long dueMs) {
+        if (timer != null && ringsMs <= dueMs) {
+            return;
         }
+        if (timer != null) {
+            timer.cancel();
+        }
+        ringsMs = dueMs;
+        timer = shard.schedule(dueMs - steadyMs(), () -> {
+            timer = null;
+            if (parked && current != null) {
+                read(current);
+            }
+        });
     }
 
     private long steadyMs() {
@@ -325,30 +335,10 @@ final class ReplicaSession {
         }
     }
 
-    private void expire(Fetch fetch) {
-        fetch.expired = true;
-        if (parked && current == fetch) {
-            read(fetch);
-        }
-    }
-
-    private void tellNews(Fetch fetch) {
-        fetch.tellsNews = true;
-        if (parked && current == fetch) {
-            read(fetch);
-        }
-    }
-
-    private void finish(Fetch fetch) {
+    private void finish() {
         parked = false;
         current = null;
         lastUsedNs = shard.nanoTime();
-        if (fetch.timer != null) {
-            fetch.timer.cancel();
-        }
-        if (fetch.newsTimer != null) {
-            fetch.newsTimer.cancel();
-        }
     }
 
     // --- the answer

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionReader {
+    /// In place of a number of bytes: only the offsets are wanted. Any number gets at least one batch.
+    public static final int NO_RECORDS = -1;
+
     private static final Logger LOG = LoggerFactory.getLogger(PartitionReader.class);
 
     private final Partition partition;
@@ -90,7 +93,7 @@ public final class PartitionReader {
 
     private ReadOutcome read(long offset, int maxBytes, long upper, boolean withAborted) {
         try {
-            return switch (log.read(offset, maxBytes, true, upper)) {
+            return switch (log.read(offset, maxBytes, true, maxBytes == NO_RECORDS ? offset : upper)) {
                 case FetchResult.OffsetOutOfRange range -> ReadOutcome.outOfRange(range.logStartOffset());
                 case FetchResult.FetchData(var records) ->
                     new ReadOutcome(
