@@ -10,6 +10,7 @@ import io.highwater.broker.server.metrics.MBeans;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.metrics.StatusPage;
+import io.highwater.broker.server.net.ColdReads;
 import io.highwater.broker.server.net.Listeners;
 import io.highwater.broker.server.net.PeerConnections;
 import io.highwater.broker.server.runtime.Node;
@@ -157,7 +158,7 @@ public final class Broker implements AutoCloseable {
         var listeners = keep(new Listeners(
                 config,
                 loops,
-                node.dispatcher(),
+                () -> new ColdReads(node.dispatcher(), background),
                 new NetworkMetrics(registry),
                 node.connectionRates(),
                 () -> node.live(Settings.MAX_CONNECTIONS),

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,7 @@ public final class Listeners implements AutoCloseable {
 
     private final BrokerConfig config;
     private final EventLoops loops;
-    private final Dispatcher dispatcher;
+    private final Supplier<Dispatcher> dispatchers;
     private final NetworkMetrics metrics;
     private final ConnectionLimits limits;
     private final ConnectionRates rates;
@@ -52,13 +53,14 @@ public final class Listeners implements AutoCloseable {
     private final List<Channel> listening = new ArrayList<>();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
+    /// @param dispatchers              makes one for each connection
     /// @param rates                    how many connections may come at a time from one address
     /// @param maxConnections           how many connections may be open at a time, asked for each new one
     /// @param maxConnectionsPerAddress how many of them may come from one address
     public Listeners(
             BrokerConfig config,
             EventLoops loops,
-            Dispatcher dispatcher,
+            Supplier<Dispatcher> dispatchers,
             NetworkMetrics metrics,
             ConnectionRates rates,
             LongSupplier maxConnections,
@@ -67,7 +69,7 @@ public final class Listeners implements AutoCloseable {
         this.pending = new PendingLogins(Runtime.getRuntime().maxMemory(), metrics);
         this.config = config;
         this.loops = loops;
-        this.dispatcher = dispatcher;
+        this.dispatchers = dispatchers;
         this.metrics = metrics;
         this.limits = new ConnectionLimits(maxConnections, maxConnectionsPerAddress);
         this.settings = ConnectionSettings.of(config);
@@ -173,7 +175,7 @@ public final class Listeners implements AutoCloseable {
         private void serve(Channel channel, ClientConnection client) {
             Dispatcher first = entrance.sasl()
                     .map(mechanisms -> login(channel, client, mechanisms))
-                    .orElse(dispatcher);
+                    .orElseGet(dispatchers);
             if (entrance.sasl().isEmpty()) {
                 pending.remove(channel);
             }
@@ -189,7 +191,7 @@ public final class Listeners implements AutoCloseable {
         }
 
         private Dispatcher login(Channel channel, ClientConnection client, Mechanisms mechanisms) {
-            var session = new SaslSession(mechanisms, dispatcher, Thread::startVirtualThread, metrics);
+            var session = new SaslSession(mechanisms, dispatchers.get(), Thread::startVirtualThread, metrics);
             long timeoutMs = mechanisms.config().get(Settings.LOGIN_TIMEOUT_MS);
             Shard.Timer deadline = client.shard().schedule(timeoutMs, () -> {
                 metrics.loginFailed();
