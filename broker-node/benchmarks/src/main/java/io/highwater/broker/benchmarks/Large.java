@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -91,33 +90,36 @@ public final class Large {
         Flood.measure(turn, topics, megabytes);
         PageCache.evictLogsOf(turn.cluster());
         SteadyRate.measure(turn, "", topics.getFirst(), STEADY_SECONDS);
-        var isOver = new AtomicBoolean();
-        var behind = CompletableFuture.supplyAsync(
-                () -> catchUp(turn, isOver),
-                task -> Thread.ofPlatform().daemon().start(task));
-        SteadyRate.measure(turn, "catch-up: ", topics.getFirst(), STEADY_SECONDS);
-        isOver.set(true);
-        turn.add("catch-up MB/s", behind.get());
+        try (var consumer = atTheBeginning(turn)) {
+            var behind = CompletableFuture.supplyAsync(
+                    () -> read(consumer, (turn.round() + 1L) * megabytes * 1_000_000),
+                    task -> Thread.ofPlatform().daemon().start(task));
+            SteadyRate.measure(turn, "catch-up: ", topics.getFirst(), STEADY_SECONDS);
+            turn.add("catch-up MB/s", behind.get());
+        }
         turn.add("memory MiB, all nodes", turn.residentMebibytes());
     }
 
-    /// Reads from the beginning until it has all or is stopped. Returns MB/s.
-    private double catchUp(Turn turn, AtomicBoolean isOver) {
+    private KafkaConsumer<byte[], byte[]> atTheBeginning(Turn turn) {
         Map<String, Object> client = turn.client();
         // Each poll costs the client time for every partition.
         client.put("max.poll.records", 100_000);
-        try (var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.assign(topics.stream()
-                    .flatMap(topic -> IntStream.range(0, PARTITIONS_PER_TOPIC)
-                            .mapToObj(number -> new TopicPartition(topic, number)))
-                    .toList());
-            consumer.assignment().forEach(partition -> consumer.seek(partition, 0));
-            long bytes = 0;
-            long beginNs = System.nanoTime();
-            while (!isOver.get() && bytes < (turn.round() + 1L) * megabytes * 1_000_000) {
-                bytes += (long) consumer.poll(Duration.ofMillis(100)).count() * FullSpeed.RECORD_BYTES;
-            }
-            return bytes * 1e3 / (System.nanoTime() - beginNs);
+        var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        consumer.assign(topics.stream()
+                .flatMap(topic ->
+                        IntStream.range(0, PARTITIONS_PER_TOPIC).mapToObj(number -> new TopicPartition(topic, number)))
+                .toList());
+        consumer.beginningOffsets(consumer.assignment()).forEach(consumer::seek);
+        return consumer;
+    }
+
+    /// Returns MB/s.
+    private static double read(KafkaConsumer<?, ?> consumer, long wantedBytes) {
+        long bytes = 0;
+        long beginNs = System.nanoTime();
+        while (bytes < wantedBytes) {
+            bytes += (long) consumer.poll(Duration.ofMillis(100)).count() * FullSpeed.RECORD_BYTES;
         }
+        return bytes * 1e3 / (System.nanoTime() - beginNs);
     }
 }
