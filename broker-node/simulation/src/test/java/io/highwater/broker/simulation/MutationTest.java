@@ -23,7 +23,8 @@ class MutationTest {
                         "NATS 2.12: acknowledged before it was on the disk",
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
-                        "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();"),
+                        "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
+                        31),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
@@ -83,7 +84,8 @@ class MutationTest {
                         """
                         deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
                         change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
-                        """),
+                        """,
+                        62),
                 new Mutation(
                         "Raft: committed when the leader alone has it",
                         CORE + "raft/Leadership.java",
