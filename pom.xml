@@ -44,6 +44,7 @@
     <build.version>${project.version} (commit ${git.commit.id.abbrev}, Apache Kafka ${kafka.spec.version})</build.version>
 
     <archunit.version>1.5.0</archunit.version>
+    <axe.version>4.11.0</axe.version>
     <commons-io.version>2.21.0</commons-io.version>
     <datasource-proxy.version>1.11.1</datasource-proxy.version>
     <debezium.version>3.7.1.Final</debezium.version>

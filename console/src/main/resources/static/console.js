@@ -1,6 +1,6 @@
 // Keeps a page up to date by fetching it again, and shows its times in the reader's zone.
 // Pages and forms also work without this script.
-import {HELD, morph} from './morph.js';
+import {HELD, LATE, morph} from './morph.js';
 
 const PATIENCE_MS = 15_000;
 const TOAST_MS = 6_000;
@@ -13,6 +13,7 @@ const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const clock = new Intl.DateTimeFormat('sv', {dateStyle: 'short', timeStyle: 'medium'});
 const submitting = new Set();
 let toastTimer;
+let loads = 0;
 
 function localize(root) {
   for (const time of root.querySelectorAll('time')) {
@@ -30,11 +31,14 @@ function say(text) {
 
 // Shows the answer in place. After a failure the page keeps what it has.
 async function load(url, options) {
+  const number = ++loads;
   try {
     const response = await fetch(url, {...options, signal: AbortSignal.timeout(PATIENCE_MS)});
     if (response.status === 401) return location.reload();
     const page = new DOMParser().parseFromString(await response.text(), 'text/html');
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
+    if (number !== loads) return; // A slow answer must not undo a newer one.
+    if (page.querySelector(LATE)) say('A part is slow to answer. Some of this page may be out of date.');
     localize(page);
     morph(main, page.querySelector('main'));
   } catch {
@@ -45,7 +49,7 @@ async function load(url, options) {
 async function keepUpToDate() {
   while (main.dataset.refreshMs) {
     await new Promise(resolve => setTimeout(resolve, main.dataset.refreshMs));
-    if (!document.hidden && live.ariaPressed === 'true') await load(location.href);
+    if (!document.hidden && live.ariaPressed === 'true' && !submitting.size) await load(location.href);
     labelLive();
   }
 }

@@ -3,12 +3,14 @@
 
 // A list does not move while the reader aims at an entry or reads one.
 export const HELD = '[data-steady]:has(a:hover, :focus-visible, details[open])';
+// One slow answer does not empty a card.
+export const LATE = '.card:has([data-late])';
 
 export function morph(shown, fresh) {
   if (shown.isEqualNode(fresh)) return;
   if (shown.nodeType !== Node.ELEMENT_NODE) {
     shown.nodeValue = fresh.nodeValue;
-  } else if (!shown.matches(HELD)) {
+  } else if (!shown.matches(HELD) && !fresh.matches(LATE)) {
     morphAttributes(shown, fresh);
     morphChildren(shown, fresh);
   }

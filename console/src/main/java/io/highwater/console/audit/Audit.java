@@ -11,8 +11,12 @@ import io.highwater.console.kafka.record.Start;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Readings;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final String TOPIC = "console_audit";
+    private static final int ATTEMPTS = 20;
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final Clients clients;
     private final Topics topics;
@@ -53,22 +60,30 @@ public final class Audit {
                 .writeValueAsBytes(Map.of("operator", operator.name(), "action", action, "reason", reason.text()));
         var record = new ProducerRecord<>(
                 TOPIC, 0, System.currentTimeMillis(), operator.name().getBytes(UTF_8), value);
-        Thread.startVirtualThread(() -> publish(record));
+        Thread.startVirtualThread(() -> publish(record, 1));
     }
 
-    /// Newest first.
+    /// Newest first. After an outage the topic may have an entry late, or twice.
     public List<Entry> latest() {
         return records.read(topics.partitionsOf(List.of(TOPIC)), Start.END).messages().stream()
                 .map(Audit::entry)
+                .distinct()
+                .sorted(Comparator.comparing(Entry::at).reversed())
                 .toList();
     }
 
-    private void publish(ProducerRecord<byte[], byte[]> record) {
+    private void publish(ProducerRecord<byte[], byte[]> record, int attempt) {
         try {
             clients.createAuditTopic(TOPIC);
             clients.producer(producer -> producer.send(record).get());
         } catch (ProblemException e) {
-            LOG.atWarn().addKeyValue("error", e.getMessage()).log("an action is in this log only, not in {}", TOPIC);
+            if (attempt < ATTEMPTS) {
+                LATER.execute(() -> publish(record, attempt + 1));
+            } else {
+                LOG.atWarn()
+                        .addKeyValue("error", e.getMessage())
+                        .log("an action is in this log only, not in {}", TOPIC);
+            }
         }
     }
 

@@ -1,11 +1,16 @@
 package io.highwater.console.kafka;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -14,6 +19,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Brokers {
     private static final int NAMED_TOPICS = 6;
+    private static final int PING_TIMEOUT_MS = 2_000;
 
     private final Clients clients;
     private final Topics topics;
@@ -25,11 +31,15 @@ public final class Brokers {
 
     public Cluster describe() {
         List<String> names = topics.names();
-        List<Partition> partitions = topics.partitionsOf(names);
+        List<Partition> listed = topics.partitionsOf(names);
         return clients.admin(admin -> {
             var answer = admin.describeCluster();
-            Map<Integer, Node> up = answer.nodes().get().stream().collect(Collectors.toMap(Node::id, node -> node));
-            var ids = new TreeSet<>(up.keySet());
+            Collection<Node> nodes = answer.nodes().get();
+            Map<Integer, Node> up = answering(admin, nodes);
+            var partitions = listed.stream()
+                    .map(partition -> partition.among(up.keySet()))
+                    .toList();
+            var ids = new TreeSet<>(nodes.stream().map(Node::id).toList());
             partitions.forEach(partition -> ids.addAll(partition.brokers()));
             var brokers =
                     ids.stream().map(id -> broker(id, up.get(id), partitions)).toList();
@@ -40,6 +50,21 @@ public final class Brokers {
                     partitions.size(),
                     shortages(partitions, up.keySet()));
         });
+    }
+
+    /// A cluster that has lost its quorum goes on listing its dead brokers as leaders, so each one is asked.
+    private static Map<Integer, Node> answering(Admin admin, Collection<Node> nodes) {
+        var pings = nodes.stream().map(node -> ping(admin, node)).toList();
+        return pings.stream().flatMap(ping -> ping.join().stream()).collect(Collectors.toMap(Node::id, node -> node));
+    }
+
+    private static CompletableFuture<Optional<Node>> ping(Admin admin, Node node) {
+        var options = new DescribeFeaturesOptions().nodeId(node.id()).timeoutMs(PING_TIMEOUT_MS);
+        return admin.describeFeatures(options)
+                .featureMetadata()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .handle((_, error) -> error == null ? Optional.of(node) : Optional.empty());
     }
 
     private static Cluster.Broker broker(int id, @Nullable Node node, List<Partition> partitions) {
@@ -79,6 +104,6 @@ public final class Brokers {
     private static String cause(Partition partition, Set<Integer> up) {
         return partition.outOfSync().stream()
                 .map(id -> "Broker " + id + (up.contains(id) ? " is behind." : " is away."))
-                .collect(Collectors.joining(" ", "", partition.hasLeader() ? "" : " No replica can lead."));
+                .collect(Collectors.joining(" ", "", partition.hasLeader() ? "" : " There is no leader."));
     }
 }

@@ -39,7 +39,7 @@ public final class Clients {
 
     private final String servers;
     private final Map<String, String> access;
-    private final OnDemand<Admin> admin = new OnDemand<>(this::openAdmin, client -> client.close(PATIENCE));
+    private final OnDemand<Admin> admin = new OnDemand<>(this::openAdmin, Clients::closeAdmin);
     private final OnDemand<Consumer<byte[], byte[]>> consumer = new OnDemand<>(this::openConsumer, Consumer::close);
     private final OnDemand<Producer<byte[], byte[]>> producer = new OnDemand<>(this::openProducer, Producer::close);
 
@@ -139,6 +139,12 @@ public final class Clients {
 
     private Admin openAdmin() {
         return Admin.create(settings());
+    }
+
+    /// Nobody looks at the cluster any more. Only a full collection gives back what large topics and records took.
+    private static void closeAdmin(Admin idle) {
+        idle.close(PATIENCE);
+        System.gc();
     }
 
     private Consumer<byte[], byte[]> openConsumer() {

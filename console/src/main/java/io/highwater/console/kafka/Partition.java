@@ -1,6 +1,7 @@
 package io.highwater.console.kafka;
 
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -20,6 +21,17 @@ public record Partition(TopicPartition id, int leader, List<Integer> brokers, Li
                 ids(info.isr()));
     }
 
+    /// As it is when only these brokers answer.
+    Partition among(Set<Integer> up) {
+        return up.containsAll(brokers)
+                ? this
+                : new Partition(
+                        id,
+                        up.contains(leader) ? leader : -1,
+                        brokers,
+                        inSync.stream().filter(up::contains).toList());
+    }
+
     public boolean hasLeader() {
         return leader >= 0;
     }
@@ -30,7 +42,7 @@ public record Partition(TopicPartition id, int leader, List<Integer> brokers, Li
 
     public List<Integer> outOfSync() {
         return brokers.stream()
-                .filter(broker -> !hasLeader() || !inSync.contains(broker))
+                .filter(broker -> !inSync.contains(broker))
                 .sorted()
                 .toList();
     }

@@ -39,6 +39,11 @@ public final class Reading<T> {
                 .orElse("");
     }
 
+    /// Whether the source may still answer. An open page keeps what it shows meanwhile.
+    public boolean isLate() {
+        return failure().orElse(null) instanceof TimeoutException;
+    }
+
     /// For the subject of a page.
     ///
     /// @throws ProblemException when it does not exist or the request is wrong, so that asking again is useless

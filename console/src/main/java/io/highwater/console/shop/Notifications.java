@@ -1,11 +1,13 @@
 package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
+import io.highwater.console.reading.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
 /// The notification service.
@@ -41,13 +43,23 @@ public final class Notifications {
 
     /// @param orderId "" for the parked notifications of all orders
     public Redrive dryRun(Operator operator, String orderId) {
-        return service.post(
-                operator, Redrive.class, Map.of("selection", selection(orderId), "dryRun", true), "/dlq/redrive");
+        return send(operator, Map.of("selection", selection(orderId), "dryRun", true));
     }
 
     public Redrive redrive(Operator operator, String orderId, String reason) {
         var body = Map.of("selection", selection(orderId), "operator", operator.name(), "reason", reason);
-        return service.post(operator, Redrive.class, body, "/dlq/redrive");
+        return send(operator, body);
+    }
+
+    private Redrive send(Operator operator, Object body) {
+        try {
+            return service.post(operator, Redrive.class, body, "/dlq/redrive");
+        } catch (ProblemException e) {
+            throw e.status().isSameCodeAs(HttpStatus.CONFLICT)
+                    ? ProblemException.conflict(
+                            "Nothing can be redriven; another operator may have been faster. " + e.getMessage())
+                    : e;
+        }
     }
 
     /// By status instead of ids, so that the second of two operators finds nothing to send.

@@ -3,6 +3,7 @@ package io.highwater.console.web;
 import io.highwater.console.reading.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorViewResolver;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -28,6 +29,11 @@ final class ErrorPages implements ErrorViewResolver {
     @ExceptionHandler
     ModelAndView incomplete(MissingServletRequestParameterException e) {
         return page(HttpStatus.BAD_REQUEST, "'%s' must be given.".formatted(e.getParameterName()));
+    }
+
+    @ExceptionHandler(InvalidParameterException.class)
+    ModelAndView unreadable() {
+        return page(HttpStatus.BAD_REQUEST, "The parameters are too long, or not UTF-8.");
     }
 
     @Override

@@ -30,7 +30,13 @@ import java.util.stream.Stream;
 /// The lag of the groups that this node coordinates, also under the names of `kafka_exporter`. Reading waits for the
 /// shards, and for the leaders of partitions that have no replica here.
 record GroupGauges(Node node, Peers peers) {
+    private static final String LAG =
+            "Records that a group has not committed yet. At most %s lines, those with the largest lag.";
     private static final int MAX_LINES = 10_000;
+
+    /// With the longest names, 10,000 lines are 3 MB. The page must fit into a small heap several times.
+    private static final int MAX_EXPORTER_LINES = 2_000;
+
     private static final short LIST_OFFSETS_VERSION = 7;
     private static final long LATEST = -1;
     private static final int TIMEOUT_MS = 2_000;
@@ -54,24 +60,30 @@ record GroupGauges(Node node, Peers peers) {
         ToLongFunction<Commit> lag = commit -> Math.max(0, ends.getOrDefault(commit.id, 0L) - commit.offset);
         List<Commit> shown =
                 commits.stream().filter(commit -> ends.containsKey(commit.id)).toList();
-        String help = "Records that a group has not committed yet. At most %s lines, those with the largest lag."
-                .formatted(MAX_LINES);
+
         return List.of(
                 Family.gauge("highwater_groups", "Consumer groups.", List.of(Sample.of(groups.size()))),
-                Family.gauge("highwater_consumer_lag_records", help, samples(shown, "group", lag)),
-                Family.gauge("kafka_consumergroup_lag", help, samples(shown, "consumergroup", lag)),
+                Family.gauge(
+                        "highwater_consumer_lag_records",
+                        LAG.formatted(MAX_LINES),
+                        samples(shown, "group", lag, MAX_LINES)),
+                Family.gauge(
+                        "kafka_consumergroup_lag",
+                        LAG.formatted(MAX_EXPORTER_LINES),
+                        samples(shown, "consumergroup", lag, MAX_EXPORTER_LINES)),
                 Family.gauge(
                         "kafka_consumergroup_current_offset",
                         "Committed offsets.",
-                        samples(shown, "consumergroup", Commit::offset)));
+                        samples(shown, "consumergroup", Commit::offset, MAX_EXPORTER_LINES)));
     }
 
-    private static List<Sample> samples(List<Commit> commits, String groupLabel, ToLongFunction<Commit> value) {
+    private static List<Sample> samples(
+            List<Commit> commits, String groupLabel, ToLongFunction<Commit> value, int most) {
         return Sample.largest(
                 commits.stream()
                         .map(commit -> commit.sample(groupLabel, value.applyAsLong(commit)))
                         .toList(),
-                MAX_LINES);
+                most);
     }
 
     private List<OffsetFetchResponseGroup> groups() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -81,6 +82,9 @@ public record Message(
 
     /// Why it is a dead letter, or "".
     public String cause() {
-        return header("kafka_dlt-exception-message");
+        // Spring Kafka joins the messages of an exception and its cause, which are often the same.
+        return Stream.of(header("kafka_dlt-exception-message").split("; "))
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 }

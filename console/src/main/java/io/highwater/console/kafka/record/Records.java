@@ -91,9 +91,14 @@ public final class Records {
     /// As [Scan#read], for two seconds at most.
     public Map<TopicPartition, Range> scan(
             Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
+        return scan(ranges, PATIENCE, visitor);
+    }
+
+    public Map<TopicPartition, Range> scan(
+            Map<TopicPartition, Range> ranges, Duration patience, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
         return ranges.values().stream().allMatch(Range::isEmpty)
                 ? Map.of()
-                : clients.consumer(consumer -> new Scan(consumer, PATIENCE).read(ranges, visitor));
+                : clients.consumer(consumer -> new Scan(consumer, patience).read(ranges, visitor));
     }
 
     private Map<TopicPartition, Range> ranges(List<Partition> partitions, Start start) {

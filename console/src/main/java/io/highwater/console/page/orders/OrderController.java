@@ -64,6 +64,7 @@ final class OrderController {
         var timeline = new Timeline(itsSagas.orElse(List.of()), told.orElse(List.of()));
         Instant lastActivity = lastActivity(order.content(), timeline);
         var logged = readings.start(() -> events.of(id, lastActivity), "events", id);
+        var found = logged.orElse(OrderEvents.Found.NOTHING);
         return new ModelAndView(
                 "orders/order",
                 Map.of(
@@ -72,10 +73,10 @@ final class OrderController {
                         "sagas", itsSagas,
                         "notifications", told,
                         "events", logged,
-                        "timeline",
-                                timeline.with(
-                                        logged.orElse(OrderEvents.Found.NOTHING).messages()),
-                        "isActive", lastActivity.plus(AFTERMATH).isAfter(Instant.now()),
+                        "timeline", timeline.with(found.messages()),
+                        "isActive",
+                                found.isIncomplete()
+                                        || lastActivity.plus(AFTERMATH).isAfter(Instant.now()),
                         "traceUrl", traceUrl));
     }
 

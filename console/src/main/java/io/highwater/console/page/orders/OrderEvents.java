@@ -42,6 +42,9 @@ final class OrderEvents {
     private static final int MAX_EVENTS = 200;
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
+    /// Short, because the page waits for it. Most events of an order are found in the first step.
+    private static final Duration STEP = Duration.ofMillis(600);
+
     /// A record has the time of its outbox row, and may be behind younger ones of another service.
     private static final Duration DISORDER = Duration.ofMinutes(1);
 
@@ -87,7 +90,7 @@ final class OrderEvents {
             var ends = until.isAfter(Instant.now()) ? topics.ends(partitions) : topics.offsetsAt(partitions, until);
             var ranges = new HashMap<TopicPartition, Range>();
             ends.forEach((id, end) -> ranges.put(id, new Range(positions.getOrDefault(id, end), end)));
-            var unread = records.scan(ranges, this::keepIfOwn);
+            var unread = records.scan(ranges, STEP, this::keepIfOwn);
             ends.forEach((id, end) -> positions.merge(id, end, Math::max));
             unread.forEach((id, rest) -> positions.put(id, rest.start()));
             return new Found(

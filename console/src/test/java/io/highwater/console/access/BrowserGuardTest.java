@@ -1,0 +1,37 @@
+package io.highwater.console.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+
+class BrowserGuardTest {
+    private final BrowserGuard guard = new BrowserGuard(new Tokens(Optional.empty()), Set.of("shop.test"));
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        GET,  localhost:8080,       Sec-Fetch-Site, cross-site,            204
+        GET,  shop.test,            Sec-Fetch-Site, none,                  204
+        GET,  localhost.other.test, Sec-Fetch-Site, same-origin,           403
+        POST, [::1]:8080,           Sec-Fetch-Site, same-origin,           204
+        POST, localhost:8080,       Sec-Fetch-Site, same-site,             403
+        POST, localhost:8080,       Origin,         http://localhost:8080, 204
+        POST, localhost:8080,       Origin,         http://localhost:3000, 403
+        POST, localhost:8080,       Origin,         null,                  403
+        """)
+    void foreignNamesAndFormsOfOtherSitesAreRefused(String method, String host, String header, String value, int status)
+            throws Exception {
+        var request = new MockHttpServletRequest(method, "/break");
+        request.addHeader("Host", host);
+        request.addHeader(header, value);
+        var response = new MockHttpServletResponse();
+
+        guard.doFilter(request, response, (_, _) -> response.setStatus(204));
+
+        assertThat(response.getStatus()).isEqualTo(status);
+    }
+}
