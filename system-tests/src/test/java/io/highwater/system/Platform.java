@@ -171,7 +171,6 @@ final class Platform implements AutoCloseable {
                         "--detach",
                         "--secure=" + isSecure,
                         "--connect=" + Boolean.getBoolean("platform.connect"),
-                        "--no-class-archives",
                         "--health-timeout",
                         HEALTH_TIMEOUT_SECONDS));
         if (up.exitCode() != 0) {

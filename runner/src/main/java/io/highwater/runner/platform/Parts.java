@@ -206,8 +206,7 @@ final class Parts {
         if (brokers.size() > 1) {
             int node = brokers.indexOf(name) + 1;
             settings.put("node.id", node);
-            // The brokers share the cores of this machine.
-            settings.put("highwater.shards", Math.max(1, Runtime.getRuntime().availableProcessors() / VOTERS));
+
             settings.put("process.roles", node <= VOTERS ? "broker,controller" : "broker");
             settings.put(
                     "controller.quorum.voters",
