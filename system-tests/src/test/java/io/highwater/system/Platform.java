@@ -171,6 +171,7 @@ final class Platform implements AutoCloseable {
                         "--detach",
                         "--secure=" + isSecure,
                         "--connect=" + Boolean.getBoolean("platform.connect"),
+                        "--no-class-archives",
                         "--health-timeout",
                         HEALTH_TIMEOUT_SECONDS));
         if (up.exitCode() != 0) {
