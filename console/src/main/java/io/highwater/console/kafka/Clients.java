@@ -141,7 +141,7 @@ public final class Clients {
         return Admin.create(settings());
     }
 
-    /// Nobody looks at the cluster any more. Only a full collection gives back what large topics and records took.
+    /// No page uses the cluster any more. Only a full collection gives back what large topics and records took.
     private static void closeAdmin(Admin idle) {
         idle.close(PATIENCE);
         System.gc();

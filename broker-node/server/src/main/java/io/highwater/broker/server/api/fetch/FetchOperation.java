@@ -106,7 +106,6 @@ final class FetchOperation {
         this.node = node;
         this.call = call;
         this.context = context;
-
         this.maxBytes = Math.min(
                 Math.min(request.maxBytes(), node.fetchMaxBytes()),
                 node.quotas().maxFetchBytes(call.client()));
@@ -148,7 +147,6 @@ final class FetchOperation {
                     if (error == null) {
                         judge(looked, outcomes, mayWait);
                     } else {
-
                         unpark();
                         response.completeExceptionally(error);
                     }
@@ -198,7 +196,6 @@ final class FetchOperation {
     }
 
     private void judge(List<Target> looked, List<ReadOutcome> outcomes, boolean mayWait) {
-
         for (int index = 0; index < outcomes.size(); index++) {
             looked.get(index).outcome = outcomes.get(index);
         }
