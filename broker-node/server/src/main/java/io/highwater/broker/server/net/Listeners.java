@@ -53,6 +53,18 @@ public final class Listeners implements AutoCloseable {
     private final List<Channel> listening = new ArrayList<>();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
+    /// With one dispatcher for all connections.
+    public Listeners(
+            BrokerConfig config,
+            EventLoops loops,
+            Dispatcher dispatcher,
+            NetworkMetrics metrics,
+            ConnectionRates rates,
+            LongSupplier maxConnections,
+            LongSupplier maxConnectionsPerAddress) {
+        this(config, loops, () -> dispatcher, metrics, rates, maxConnections, maxConnectionsPerAddress);
+    }
+
     /// @param dispatchers              makes one for each connection
     /// @param rates                    how many connections may come at a time from one address
     /// @param maxConnections           how many connections may be open at a time, asked for each new one
