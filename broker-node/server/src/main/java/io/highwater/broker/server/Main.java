@@ -58,14 +58,19 @@ public final class Main {
     public static void main(String[] arguments) throws InterruptedException {
         LineLogging.install();
         // Flight recorder events of every buffer would cost a third of a second at the start.
-        System.setProperty("io.netty.jfr.enabled", System.getProperty("io.netty.jfr.enabled", "false"));
+        setDefault("io.netty.jfr.enabled", "false");
         // Watched buffers are of another class, so the compiler could inline no access to any buffer.
-        System.setProperty(
-                "io.netty.leakDetection.level", System.getProperty("io.netty.leakDetection.level", "disabled"));
+        setDefault("io.netty.leakDetection.level", "disabled");
+        // With a small heap, Netty would allocate and clear new memory for every read above 16 KiB.
+        setDefault("io.netty.allocator.lowMemory", "false");
         int status = new Main(System.out, System.err, System.getenv()).run(arguments);
         if (status != OK) {
             System.exit(status);
         }
+    }
+
+    private static void setDefault(String property, String value) {
+        System.getProperties().putIfAbsent(property, value);
     }
 
     int run(String... arguments) throws InterruptedException {

@@ -67,7 +67,7 @@ public final class RequestDispatcher implements Dispatcher {
         long startNs = connection.shard().nanoTime();
         int frameBytes = frame.readableBytes();
         ApiKey key = handler.api().key();
-        ByteBuf whole = frame.duplicate();
+        int frameStart = frame.readerIndex();
         RequestHeader header;
         Q request;
         try {
@@ -85,7 +85,7 @@ public final class RequestDispatcher implements Dispatcher {
                     .thenCompose(refusal -> refusal.isPresent()
                             ? CompletableFuture.completedFuture(
                                     Reply.of(key, version, header.correlationId(), refusal.get(), 0))
-                            : forward(handler, call, whole));
+                            : forward(handler, call, frame.slice(frameStart, frameBytes)));
         }
         boolean answered = handler.expectsResponse(request);
         var reply = new CompletableFuture<Reply>();

@@ -58,7 +58,7 @@ public final class ColdReads implements Dispatcher {
             return CompletableFuture.completedFuture(reply);
         }
         // A file that cannot be read fails again when it is sent, and is reported there.
-        return background.submit(shard, () -> load(shard, reply)).handle((tookNs, error) -> {
+        return background.read(shard, () -> load(shard, reply)).handle((tookNs, error) -> {
             cachedBytes = error == null && tookNs < CACHED_NS + bytes ? cachedBytes : 0;
             trustedBytes = Math.min(cachedBytes / 2, MAX_TRUSTED_BYTES);
             return reply;

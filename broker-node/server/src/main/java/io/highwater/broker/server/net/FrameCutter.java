@@ -68,7 +68,13 @@ final class FrameCutter {
             throw violation(size);
         }
         pending.skipBytes(SIZE_BYTES);
-        return pending.readRetainedSlice(size);
+        if (pending.readableBytes() > size) {
+            return pending.readRetainedSlice(size);
+        }
+        // The last frame takes the buffer with it, so an idle connection holds none.
+        ByteBuf last = pending;
+        pending = Unpooled.EMPTY_BUFFER;
+        return last;
     }
 
     /// Size of the frame of which more must be read; 0 while that is unknown.

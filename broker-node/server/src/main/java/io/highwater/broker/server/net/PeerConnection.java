@@ -10,17 +10,21 @@ import io.highwater.broker.protocol.wire.MessageWriter;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.PeerUnavailableException;
+import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final String clientId;
 
     private final FrameCutter frames;
+    private final Alarm alarm;
     private final Ending onEnd;
     /// Hears why TLS or the login has failed, which lasts until an operator acts.
     private final Consumer<String> onRefusal;
@@ -67,21 +72,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             PeerRequest<R> request,
             List<ByteBuf> bytes,
             CompletableFuture<R> answer,
-            Shard.Timer timer) {
-        /// Reads the answer; what is returned hands it out.
-        Runnable read(MessageReader reader) {
-            R body = request.reader().apply(reader, request.version());
-            return () -> {
-                timer.cancel();
-                answer.complete(body);
-            };
-        }
-
-        void failed(PeerUnavailableException reason) {
-            timer.cancel();
-            answer.completeExceptionally(reason);
-        }
-    }
+            long deadlineMs) {}
 
     PeerConnection(
             Peer peer,
@@ -99,6 +90,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
         this.frames = new FrameCutter(maxAnswerBytes, ByteBufAllocator.DEFAULT);
         this.onEnd = onEnd;
+        this.alarm = new Alarm(shard, this::checkDeadlines);
     }
 
     /// How many requests wait for an answer.
@@ -135,10 +127,23 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         int correlationId = questions++;
         var answer = new CompletableFuture<R>();
         List<ByteBuf> bytes = encode(request, correlationId);
-        Shard.Timer timer = shard.schedule(
-                request.timeoutMs(),
-                () -> fail("did not answer %s within %s ms".formatted(request.key(), request.timeoutMs())));
-        return new Question<>(correlationId, request, bytes, answer, timer);
+        long deadlineMs = shard.monotonicMs() + request.timeoutMs();
+        alarm.ringBy(deadlineMs);
+        return new Question<>(correlationId, request, bytes, answer, deadlineMs);
+    }
+
+    private void checkDeadlines() {
+        Stream.concat(unanswered.stream(), unsent.stream())
+                .min(Comparator.comparingLong(Question::deadlineMs))
+                .ifPresent(first -> {
+                    if (first.deadlineMs() > shard.monotonicMs()) {
+                        alarm.ringBy(first.deadlineMs());
+                    } else {
+                        fail("did not answer %s within %s ms"
+                                .formatted(
+                                        first.request().key(), first.request().timeoutMs()));
+                    }
+                });
     }
 
     private List<ByteBuf> encode(PeerRequest<?> request, int correlationId) {
@@ -157,16 +162,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             writer.release();
             throw e;
         }
-        return writer.parts().stream()
-                .map(part ->
-                        part instanceof BufferRecords(ByteBuf records) ? records.retainedDuplicate() : (ByteBuf) part)
-                .toList();
+        var bytes = new ArrayList<ByteBuf>(1);
+        for (Object part : writer.parts()) {
+            bytes.add(part instanceof BufferRecords(ByteBuf records) ? records.retainedDuplicate() : (ByteBuf) part);
+        }
+        return bytes;
     }
 
     private void send(Question<?> question) {
         ChannelHandlerContext context = Objects.requireNonNull(established);
         unanswered.addLast(question);
-        question.bytes().forEach(part -> context.write(part, context.voidPromise()));
+        for (ByteBuf part : question.bytes()) {
+            context.write(part, context.voidPromise());
+        }
         context.flush();
     }
 
@@ -213,7 +221,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private static void drop(Question<?> question, PeerUnavailableException reason) {
         question.bytes().forEach(ByteBuf::release);
-        question.failed(reason);
+        question.answer().completeExceptionally(reason);
     }
 
     @Override
@@ -228,7 +236,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             while (!ended && frames.hasNext()) {
                 ByteBuf frame = frames.next();
                 try {
-                    answer(frame);
+                    answer(unanswered.peekFirst(), frame);
                 } finally {
                     frame.release();
                 }
@@ -238,22 +246,21 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void answer(ByteBuf frame) {
-        Question<?> question = unanswered.peekFirst();
+    private <R extends Message> void answer(@Nullable Question<R> question, ByteBuf frame) {
         if (question == null) {
             throw new MalformedMessageException("an answer without a request");
         }
-        PeerRequest<?> request = question.request();
+        PeerRequest<R> request = question.request();
         var reader = new MessageReader(frame);
         var header = ResponseHeader.read(reader, request.key().responseHeaderVersion(request.version()));
         if (header.correlationId() != question.correlationId()) {
             throw new MalformedMessageException(
                     "answer %s instead of %s".formatted(header.correlationId(), question.correlationId()));
         }
-        Runnable handOut = question.read(reader);
+        R body = request.reader().apply(reader, request.version());
         unanswered.removeFirst();
         // The callbacks run now, while the frame is still there.
-        handOut.run();
+        question.answer().complete(body);
     }
 
     @Override
@@ -280,6 +287,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         ended = true;
+        alarm.cancel();
         frames.close();
         isReady = false;
         if (established != null) {
@@ -288,7 +296,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         onEnd.ended(this, broke);
         var failure = new PeerUnavailableException(peer, reason);
         while (!unanswered.isEmpty()) {
-            unanswered.removeFirst().failed(failure);
+            unanswered.removeFirst().answer().completeExceptionally(failure);
         }
         while (!unsent.isEmpty()) {
             drop(unsent.removeFirst(), failure);

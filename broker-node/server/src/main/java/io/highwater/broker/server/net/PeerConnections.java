@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,6 +104,17 @@ public final class PeerConnections implements Peers, AutoCloseable {
     ///
     /// @param api null for all short questions
     private record Lane(Peer peer, @Nullable ApiKey api) {
+        /// By hand, because the generated methods are slow until the second compiler has seen them.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Lane that && api == that.api && Objects.equals(peer, that.peer);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * peer.id() + Objects.hashCode(api);
+        }
+
         boolean isForTransactions() {
             return api != null && api != ApiKey.FETCH;
         }
@@ -127,11 +139,13 @@ public final class PeerConnections implements Peers, AutoCloseable {
 
         PeerConnection connection(Lane lane) {
             List<PeerConnection> open = connections.computeIfAbsent(lane, _ -> new ArrayList<>(2));
-            if (!open.isEmpty()) {
-                PeerConnection quietest = Collections.min(open, Comparator.comparingInt(PeerConnection::unanswered));
-                if (quietest.unanswered() == 0 || open.size() >= lane.maxConnections()) {
-                    return quietest;
+            for (PeerConnection known : open) {
+                if (known.unanswered() == 0) {
+                    return known;
                 }
+            }
+            if (open.size() >= lane.maxConnections()) {
+                return Collections.min(open, Comparator.comparingInt(PeerConnection::unanswered));
             }
             var connection = new PeerConnection(
                     lane.peer(),

@@ -12,7 +12,6 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,11 +44,9 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
         this.racks = new Racks(node.metadata(), settings.nodeId());
         this.toNearest = settings.toNearest();
         int shards = node.shards().all().size();
-        var perShard = new ArrayList<FetchSessions>();
-        for (int shard = 0; shard < shards; shard++) {
-            perShard.add(new FetchSessions((settings.sessionSlots() + shards - 1) / shards, random));
-        }
-        this.sessions = List.copyOf(perShard);
+        this.sessions = node.shards().all().stream()
+                .map(shard -> new FetchSessions(shard::run, Math.ceilDiv(settings.sessionSlots(), shards), random))
+                .toList();
         this.replicas = node.shards().all().stream()
                 .map(shard -> new ReplicaSessions(node, shard, settings.throttle(), random))
                 .toList();

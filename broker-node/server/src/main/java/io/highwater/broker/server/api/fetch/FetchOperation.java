@@ -19,10 +19,9 @@ import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,15 +31,14 @@ import org.jspecify.annotations.Nullable;
 /// read again those that have more, until there is enough or the time is up.
 ///
 /// Thread-safety: owned by the shard of the connection; the partitions are asked on theirs.
-final class FetchOperation {
+final class FetchOperation implements FetchWaiter {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
     /// Waits from this length on end at a multiple of [#TICK_MS], so that one wake-up answers many idle consumers.
     private static final long LONG_WAIT_MS = 500;
 
     private static final long TICK_MS = 32;
-    /// A client that asked for a new session and got nothing asks for it again.
-    private static final int NO_SESSION = 0;
+
     /// Older consumers know nothing of reading from a follower (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
 
@@ -48,8 +46,12 @@ final class FetchOperation {
 
     private final Node node;
     private final Call call;
-    private final FetchSessions.Context context;
-    private final List<Target> targets = new ArrayList<>();
+    private final FetchSession session;
+    private final boolean full;
+
+    /// The partitions that were read for this request. The others have no news.
+    private final Map<FetchSession.Entry, Target> targets = new LinkedHashMap<>();
+
     private final int minBytes;
     private final int maxBytes;
     private final boolean committedOnly;
@@ -60,8 +62,6 @@ final class FetchOperation {
     private final Racks racks;
     private final String rack;
     private final long deadlineMs;
-    /// To be read: at first all, then those that have woken this fetch or have too few records.
-    private final BitSet due = new BitSet();
 
     private final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
     /// It stays set once the answer is decided.
@@ -72,29 +72,20 @@ final class FetchOperation {
     private Shard.@Nullable Timer timer;
 
     /// One partition, and what it had when it was last read.
-    private final class Target implements FetchWaiter {
-        final int index;
-        final FetchTarget wanted;
+    private final class Target {
+        final FetchSession.Entry entry;
+
         /// Null when the topic id is not known here.
         final @Nullable TopicPartition partition;
 
         ReadOutcome outcome = UNREAD;
 
-        @Nullable
-        Partition parkedAt;
+        /// Whether another read would find the same, until the partition reports a change.
+        boolean isAtRest;
 
-        Target(int index, FetchTarget wanted) {
-            this.index = index;
-            this.wanted = wanted;
-            this.partition = resolve(wanted.key());
-        }
-
-        @Override
-        public void wake() {
-            call.shard().run(() -> {
-                due.set(index);
-                wakeHere();
-            });
+        Target(FetchSession.Entry entry) {
+            this.entry = entry;
+            this.partition = resolve(entry.target().key());
         }
     }
 
@@ -105,7 +96,8 @@ final class FetchOperation {
         this.rack = rack;
         this.node = node;
         this.call = call;
-        this.context = context;
+        this.session = context.session();
+        this.full = context.full();
         this.maxBytes = Math.min(
                 Math.min(request.maxBytes(), node.fetchMaxBytes()),
                 node.quotas().maxFetchBytes(call.client()));
@@ -118,10 +110,7 @@ final class FetchOperation {
     }
 
     CompletionStage<FetchResponse> start() {
-        for (FetchTarget wanted : context.targets()) {
-            targets.add(new Target(targets.size(), wanted));
-        }
-        due.set(0, targets.size());
+        session.serve(this, node.metadata().image().security().acls());
         read();
         return response;
     }
@@ -135,19 +124,24 @@ final class FetchOperation {
 
     private void read() {
         reading = true;
-        var looked = new ArrayList<Target>(due.cardinality());
-        for (int index = due.nextSetBit(0); index >= 0; index = due.nextSetBit(index + 1)) {
-            looked.add(targets.get(index));
+        var looked = new ArrayList<Target>();
+        for (FetchSession.Entry entry : session.takeDue()) {
+            looked.add(targets.computeIfAbsent(entry, Target::new));
         }
-        due.clear();
-        var budget = new ReadBudget(node.shards(), maxBytes);
+
         boolean mayWait = !expired && call.shard().monotonicMs() < deadlineMs;
-        Gather.gather(call.shard(), looked, this::owner, target -> readOne(target, budget, mayWait))
+        if (looked.isEmpty()) {
+            judge(looked, List.of(), mayWait);
+            return;
+        }
+        var budget = new ReadBudget(node.shards(), maxBytes);
+        Gather.gatherInTurns(call.shard(), looked, this::owner, target -> readOne(target, budget))
                 .whenComplete((outcomes, error) -> {
                     if (error == null) {
                         judge(looked, outcomes, mayWait);
                     } else {
-                        unpark();
+                        targets.keySet().forEach(FetchSession.Entry::readAgain);
+                        finish();
                         response.completeExceptionally(error);
                     }
                 });
@@ -158,7 +152,8 @@ final class FetchOperation {
     }
 
     /// On the shard of the partition: reading and parking are one step, so no append can slip between them.
-    private CompletionStage<ReadOutcome> readOne(Target target, ReadBudget budget, boolean mayWait) {
+    private CompletionStage<ReadOutcome> readOne(Target target, ReadBudget budget) {
+        target.isAtRest = false;
         if (target.partition == null) {
             return CompletableFuture.completedFuture(ReadOutcome.failed(ErrorCode.UNKNOWN_TOPIC_ID));
         }
@@ -170,7 +165,7 @@ final class FetchOperation {
             return CompletableFuture.completedFuture(
                     ReadOutcome.failed(node.metadata().missing(target.partition)));
         }
-        FetchTarget wanted = target.wanted;
+        FetchTarget wanted = target.entry.target();
         PartitionReader reader = partition.reader();
         ErrorCode refusal = leaderOnly ? reader.checkLeader(wanted.leaderEpoch()) : reader.check(wanted.leaderEpoch());
         if (refusal != ErrorCode.NONE) {
@@ -188,9 +183,13 @@ final class FetchOperation {
             }
         }
         budget.spend(partition, outcome);
-        if (mayWait && outcome.error() == ErrorCode.NONE) {
-            partition.park(target);
-            target.parkedAt = partition;
+        if (outcome.error() == ErrorCode.NONE) {
+            target.entry.parkAt(partition);
+            // Neither a follower's truncation nor the progress of a nearer replica is reported.
+            target.isAtRest = partition.isLeader()
+                    && rack.isEmpty()
+                    && outcome.divergence().isEmpty()
+                    && wanted.offset() >= reader.end(committedOnly);
         }
         return CompletableFuture.completedFuture(outcome);
     }
@@ -200,16 +199,15 @@ final class FetchOperation {
             looked.get(index).outcome = outcomes.get(index);
         }
         if (!mayWait || isEnough(outcomes)) {
-            unpark();
             answer();
             return;
         }
         reading = false;
-        boolean isWoken = expired || !due.isEmpty();
+        boolean isWoken = expired || session.hasDue();
         for (Target target : looked) {
             if (target.outcome.records().isPresent()) {
                 target.outcome.release();
-                due.set(target.index);
+                target.entry.readAgain();
             }
         }
         if (isWoken) {
@@ -232,7 +230,7 @@ final class FetchOperation {
     }
 
     private boolean isEnough(List<ReadOutcome> outcomes) {
-        if (targets.isEmpty()) {
+        if (session.size() == 0) {
             return true;
         }
         long bytes = 0;
@@ -249,79 +247,87 @@ final class FetchOperation {
 
     private void expire() {
         expired = true;
-        wakeHere();
+        wake();
     }
 
-    private void wakeHere() {
+    @Override
+    public void wake() {
         if (!reading) {
             read();
         }
     }
 
-    private void unpark() {
+    private void finish() {
         if (timer != null) {
             timer.cancel();
         }
-
-        var byShard = new LinkedHashMap<Shard, List<Target>>();
-        for (Target target : targets) {
-            if (target.parkedAt != null) {
-                byShard.computeIfAbsent(target.parkedAt.shard(), _ -> new ArrayList<>())
-                        .add(target);
-            }
-        }
-        byShard.forEach((shard, own) -> shard.run(() ->
-                own.forEach(target -> Objects.requireNonNull(target.parkedAt).unpark(target))));
+        session.answered();
     }
 
     /// A client that is over its quota gets no records, only the time after which it may come back for them.
     private void answer() {
-        var outcomes = new ArrayList<ReadOutcome>(targets.size());
-        targets.forEach(target -> outcomes.add(target.outcome));
+
         if (!node.quotas().areInForce()) {
-            response.complete(respond(outcomes));
+            response.complete(respond());
             return;
         }
         node.quotas()
-                .fetched(call.client(), size(outcomes))
+                .fetched(call.client(), size())
                 .whenComplete((throttleMs, error) -> call.shard().run(() -> {
                     if (error != null || throttleMs == 0) {
-                        response.complete(respond(outcomes));
+                        response.complete(respond());
                     } else {
-                        outcomes.forEach(ReadOutcome::release);
-                        int session = context.full() ? NO_SESSION : context.sessionId();
-                        response.complete(new FetchResponse().sessionId(session).throttleTimeMs(throttleMs));
+                        response.complete(throttled(throttleMs));
                     }
                 }));
     }
 
+    private FetchResponse throttled(int throttleMs) {
+        for (Target target : targets.values()) {
+            target.outcome.release();
+            target.entry.readAgain();
+        }
+        finish();
+        // A client that asked for a new session and got nothing asks for it again.
+        return new FetchResponse()
+                .sessionId(full ? FetchSession.NO_ID : session.id())
+                .throttleTimeMs(throttleMs);
+    }
+
     /// What fits into the answer, in bytes.
-    private long size(List<ReadOutcome> outcomes) {
+    private long size() {
         long bytes = 0;
-        for (ReadOutcome outcome : outcomes) {
-            bytes += isOver(outcome, bytes) ? 0 : outcome.sizeInBytes();
+        for (Target target : targets.values()) {
+            bytes += isOver(target.outcome, bytes) ? 0 : target.outcome.sizeInBytes();
         }
         return bytes;
     }
 
-    private FetchResponse respond(List<ReadOutcome> outcomes) {
-        var answer = new FetchResponse().sessionId(context.sessionId());
-        var topics = new ArrayList<FetchResponse.FetchableTopicResponse>();
+    private FetchResponse respond() {
+        var answer = new FetchResponse().sessionId(session.id());
+        var served = new ArrayList<FetchSession.Entry>();
         long bytes = 0;
-        for (int index = 0; index < outcomes.size(); index++) {
-            FetchTarget.Key key = targets.get(index).wanted.key();
-            ReadOutcome outcome = fitting(outcomes.get(index), bytes);
+        for (Target target : targets.values()) {
+            FetchTarget.Key key = target.entry.target().key();
+            ReadOutcome outcome = fitting(target.outcome, bytes);
             bytes += outcome.sizeInBytes();
+            if (outcome.sizeInBytes() > 0) {
+                served.add(target.entry);
+            } else if (!target.isAtRest) {
+                target.entry.readAgain();
+            }
             FetchResponse.PartitionData data = data(key.partition(), outcome);
-            boolean news = context.session() == null || context.session().isNews(key, data);
-            if (context.full() || news) {
-                topicOf(topics, key).partitions().add(data);
-                count(targets.get(index), outcome);
+            if (target.entry.isNews(data) || full) {
+                topicOf(answer.responses(), key).partitions().add(data);
+                count(target, outcome);
             } else {
                 outcome.release();
             }
         }
-        return answer.responses(topics);
+        // Last, so that full answers do not starve the others.
+        served.forEach(FetchSession.Entry::readAgain);
+        finish();
+        return answer;
     }
 
     private void count(Target target, ReadOutcome outcome) {

@@ -1,39 +1,107 @@
 package io.highwater.broker.server.api.fetch;
 
+import io.highwater.broker.core.controller.security.Acls;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
+import io.highwater.broker.server.runtime.partition.FetchWaiter;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.shard.Shard;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// What one client reads, and what it was told last. A request names only the partitions that changed, a response only
-/// those with news.
+/// those with news. A partition that has nothing for the client is not read again until it reports a change, so a
+/// fetch costs what is new, not what is assigned.
 ///
-/// Thread-safety: none; owned by a shard. Source: KIP-227.
+/// A request without a session gets one that is closed from the start.
+///
+/// Thread-safety: owned by a shard; partitions report from theirs. Source: KIP-227.
 final class FetchSession {
+    static final int NO_ID = 0;
     private static final int UNKNOWN = -1;
 
-    private final int id;
+    private final Executor shard;
     private final boolean byTopicId;
-    private final LinkedHashMap<FetchTarget.Key, Entry> entries = new LinkedHashMap<>();
+    private final Map<FetchTarget.Key, Entry> entries = new LinkedHashMap<>();
+
+    /// To be read next, those longest without data first.
+    private final SequencedSet<Entry> due = new LinkedHashSet<>();
+
+    private int id;
     private int nextEpoch = 1;
     private long lastUsedMs;
+    private @Nullable Acls acls;
 
-    private static final class Entry {
-        FetchTarget target;
-        long highWatermark = UNKNOWN;
-        long logStartOffset = UNKNOWN;
+    /// The request that is being answered.
+    private @Nullable FetchWaiter fetch;
 
-        Entry(FetchTarget target) {
+    /// One partition.
+    final class Entry implements FetchWaiter {
+        private FetchTarget target;
+        private long highWatermark = UNKNOWN;
+        private long logStartOffset = UNKNOWN;
+        private @Nullable Partition parkedAt;
+        private boolean isForgotten;
+
+        private Entry(FetchTarget target) {
             this.target = target;
+        }
+
+        FetchTarget target() {
+            return target;
+        }
+
+        /// On the shard of the partition, while the request waits for that shard.
+        void parkAt(Partition partition) {
+            partition.park(this);
+            parkedAt = partition;
+        }
+
+        @Override
+        public void wake() {
+            shard.execute(() -> {
+                if (!isForgotten) {
+                    due.add(this);
+                }
+                if (fetch != null) {
+                    fetch.wake();
+                }
+            });
+        }
+
+        /// Puts it at the end of the line.
+        void readAgain() {
+            due.addLast(this);
+        }
+
+        /// Whether the client needs to hear about this partition; remembers what it is told.
+        boolean isNews(FetchResponse.PartitionData data) {
+            boolean failed =
+                    data.errorCode() != 0 || data.divergingEpoch().endOffset() >= 0 || data.preferredReadReplica() >= 0;
+            boolean hasRecords = data.records() != null && data.records().sizeInBytes() > 0;
+            boolean moved = highWatermark != data.highWatermark() || logStartOffset != data.logStartOffset();
+            highWatermark = failed ? UNKNOWN : data.highWatermark();
+            logStartOffset = failed ? UNKNOWN : data.logStartOffset();
+            return failed || hasRecords || moved;
         }
     }
 
-    FetchSession(int id, boolean byTopicId, long nowMs) {
+    /// @param shard runs a task on the owner, at once if the caller is there
+    FetchSession(Executor shard, int id, boolean byTopicId, long nowMs) {
+        this.shard = shard;
         this.id = id;
         this.byTopicId = byTopicId;
         this.lastUsedMs = nowMs;
     }
 
+    /// [#NO_ID] once it is closed.
     int id() {
         return id;
     }
@@ -50,9 +118,9 @@ final class FetchSession {
         return lastUsedMs;
     }
 
-    /// Whether this is the request that comes after the last one; counts on when it is.
+    /// Whether this is the request that comes after the last answer; counts on when it is.
     boolean advance(int epoch, long nowMs) {
-        if (epoch != nextEpoch) {
+        if (epoch != nextEpoch || fetch != null) {
             return false;
         }
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
@@ -63,41 +131,71 @@ final class FetchSession {
     /// Takes over what the request changes.
     void update(List<FetchTarget> changed, List<FetchRequest.ForgottenTopic> forgotten) {
         for (FetchTarget target : changed) {
-            Entry entry = entries.get(target.key());
-            if (entry == null) {
-                entries.put(target.key(), new Entry(target));
-            } else {
-                entry.target = target;
-            }
+            Entry entry = entries.computeIfAbsent(target.key(), _ -> new Entry(target));
+            entry.target = target;
+            due.add(entry);
         }
         for (FetchRequest.ForgottenTopic topic : forgotten) {
-            for (int partition : topic.partitions()) {
-                entries.remove(new FetchTarget.Key(topic.topic(), topic.topicId(), partition));
+            forget(topic.partitions().stream()
+                    .map(partition -> new FetchTarget.Key(topic.topic(), topic.topicId(), partition))
+                    .toList());
+        }
+    }
+
+    private void forget(List<FetchTarget.Key> keys) {
+        var parked = new LinkedHashMap<Shard, List<Entry>>();
+        for (FetchTarget.Key key : keys) {
+            Entry entry = entries.remove(key);
+            if (entry == null) {
+                continue;
+            }
+            entry.isForgotten = true;
+            due.remove(entry);
+            if (entry.parkedAt != null) {
+                parked.computeIfAbsent(entry.parkedAt.shard(), _ -> new ArrayList<>())
+                        .add(entry);
             }
         }
+        parked.forEach((owner, own) -> owner.run(() ->
+                own.forEach(entry -> Objects.requireNonNull(entry.parkedAt).unpark(entry))));
     }
 
-    /// Everything the client reads, those longest without data first.
-    List<FetchTarget> targets() {
-        return entries.values().stream().map(entry -> entry.target).toList();
+    /// Wakes `request` at each change, until [#answered]. With other ACLs than last time, all partitions are due.
+    @SuppressWarnings("ReferenceEquality") // an unchanged image is the same object
+    void serve(FetchWaiter request, Acls currentAcls) {
+        fetch = request;
+        if (acls != currentAcls) {
+            acls = currentAcls;
+            due.addAll(entries.values());
+        }
     }
 
-    /// Whether the client needs to hear about this partition; remembers what it is told. Partitions that had data go
-    /// to the end of the line, so that a full response does not starve the others.
-    boolean isNews(FetchTarget.Key key, FetchResponse.PartitionData data) {
-        Entry entry = entries.get(key);
-        if (entry == null) {
-            return true;
+    boolean hasDue() {
+        return !due.isEmpty();
+    }
+
+    /// The caller parks each of them, or has it read again.
+    List<Entry> takeDue() {
+        var taken = new ArrayList<Entry>(due.size());
+        // One by one, because clearing a set takes as long as it once was large.
+        while (!due.isEmpty()) {
+            taken.add(due.removeFirst());
         }
-        boolean failed =
-                data.errorCode() != 0 || data.divergingEpoch().endOffset() >= 0 || data.preferredReadReplica() >= 0;
-        boolean hasRecords = data.records() != null && data.records().sizeInBytes() > 0;
-        boolean moved = entry.highWatermark != data.highWatermark() || entry.logStartOffset != data.logStartOffset();
-        entry.highWatermark = failed ? UNKNOWN : data.highWatermark();
-        entry.logStartOffset = failed ? UNKNOWN : data.logStartOffset();
-        if (hasRecords) {
-            entries.putLast(key, entry);
+        return taken;
+    }
+
+    void answered() {
+        fetch = null;
+        if (id == NO_ID) {
+            close();
         }
-        return failed || hasRecords || moved;
+    }
+
+    /// A request that waits is still answered.
+    void close() {
+        id = NO_ID;
+        if (fetch == null) {
+            forget(List.copyOf(entries.keySet()));
+        }
     }
 }

@@ -6,43 +6,40 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// The fetch sessions of one shard. A client that comes back on a connection of another shard is told that its session
 /// is unknown, and begins a new one; that costs it one full request.
 ///
 /// Thread-safety: none; owned by the shard.
 final class FetchSessions {
-    private static final int NO_SESSION = 0;
+
     private static final int FIRST_EPOCH = 0;
     private static final int LAST_EPOCH = -1;
     private static final short FIRST_VERSION_BY_TOPIC_ID = 13;
     /// A session that was not used for this long makes room for a new one.
     private static final long EVICTION_MS = 120_000;
 
+    private final Executor shard;
     private final int slots;
     private final RandomGenerator random;
     private final Map<Integer, FetchSession> sessions = new HashMap<>();
 
     /// @param random for the ids
-    FetchSessions(int slots, RandomGenerator random) {
+    FetchSessions(Executor shard, int slots, RandomGenerator random) {
+        this.shard = shard;
         this.slots = slots;
         this.random = random;
     }
 
     /// What one request asks for, session considered.
     ///
-    /// @param error   when not `NONE`, the whole request is answered with it
-    /// @param session null when the request stands for itself
-    /// @param full    whether the response must name every partition
-    record Context(ErrorCode error, @Nullable FetchSession session, boolean full, List<FetchTarget> targets) {
-        private static Context failed(ErrorCode error) {
-            return new Context(error, null, true, List.of());
-        }
-
+    /// @param error when not `NONE`, the whole request is answered with it
+    /// @param full whether the response must name every partition
+    record Context(ErrorCode error, FetchSession session, boolean full) {
         int sessionId() {
-            return session == null ? NO_SESSION : session.id();
+            return session.id();
         }
     }
 
@@ -50,10 +47,15 @@ final class FetchSessions {
         boolean byTopicId = version >= FIRST_VERSION_BY_TOPIC_ID;
         int epoch = request.sessionEpoch();
         if (epoch == FIRST_EPOCH || epoch == LAST_EPOCH) {
-            sessions.remove(request.sessionId());
+            close(request.sessionId());
             List<FetchTarget> targets = targets(request);
-            FetchSession session = epoch == LAST_EPOCH || targets.isEmpty() ? null : open(byTopicId, targets, nowMs);
-            return new Context(ErrorCode.NONE, session, true, targets);
+            boolean isKept = epoch == FIRST_EPOCH && !targets.isEmpty() && (sessions.size() < slots || makeRoom(nowMs));
+            var session = new FetchSession(shard, isKept ? unusedId() : FetchSession.NO_ID, byTopicId, nowMs);
+            session.update(targets, List.of());
+            if (isKept) {
+                sessions.put(session.id(), session);
+            }
+            return new Context(ErrorCode.NONE, session, true);
         }
         return resume(request, byTopicId, nowMs);
     }
@@ -65,31 +67,30 @@ final class FetchSessions {
     private Context resume(FetchRequest request, boolean byTopicId, long nowMs) {
         FetchSession session = sessions.get(request.sessionId());
         if (session == null) {
-            return Context.failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+            return failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         }
         if (session.isByTopicId() != byTopicId) {
-            return Context.failed(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
+            return failed(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
         }
         if (!session.advance(request.sessionEpoch(), nowMs)) {
-            return Context.failed(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
+            return failed(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
         }
         session.update(targets(request), request.forgottenTopicsData());
         if (session.size() == 0) {
-            sessions.remove(session.id());
-            return new Context(ErrorCode.NONE, null, true, List.of());
+            close(session.id());
         }
-        return new Context(ErrorCode.NONE, session, false, session.targets());
+        return new Context(ErrorCode.NONE, session, false);
     }
 
-    private @Nullable FetchSession open(boolean byTopicId, List<FetchTarget> targets, long nowMs) {
-        if (sessions.size() >= slots && !makeRoom(nowMs)) {
-            return null;
+    private Context failed(ErrorCode error) {
+        return new Context(error, new FetchSession(shard, FetchSession.NO_ID, false, 0), true);
+    }
+
+    private void close(int id) {
+        FetchSession session = sessions.remove(id);
+        if (session != null) {
+            session.close();
         }
-        int id = unusedId();
-        var session = new FetchSession(id, byTopicId, nowMs);
-        session.update(targets, List.of());
-        sessions.put(id, session);
-        return session;
     }
 
     private boolean makeRoom(long nowMs) {
@@ -102,7 +103,7 @@ final class FetchSessions {
         if (oldest == null || nowMs - oldest.lastUsedMs() < EVICTION_MS) {
             return false;
         }
-        sessions.remove(oldest.id());
+        close(oldest.id());
         return true;
     }
 

@@ -1,6 +1,7 @@
 package io.highwater.broker.server.api.fetch;
 
 import io.highwater.broker.protocol.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /// What a client wants of one partition.
 ///
@@ -12,5 +13,19 @@ import io.highwater.broker.protocol.Uuid;
 public record FetchTarget(Key key, long offset, int maxBytes, int leaderEpoch, int lastFetchedEpoch) {
 
     /// A partition the way the request names it: by topic name up to version 12, by topic id from 13.
-    public record Key(String topic, Uuid topicId, int partition) {}
+    public record Key(String topic, Uuid topicId, int partition) {
+        /// By hand, because the generated methods are slow until the second compiler has seen them.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that
+                    && partition == that.partition
+                    && topicId.equals(that.topicId)
+                    && topic.equals(that.topic);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (topic.hashCode() ^ topicId.hashCode()) + partition;
+        }
+    }
 }

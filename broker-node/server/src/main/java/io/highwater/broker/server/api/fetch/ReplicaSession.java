@@ -8,11 +8,13 @@ import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Records;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.runtime.Node;
+import io.highwater.broker.server.runtime.partition.Linger;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.PartitionReader;
 import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.partition.ReplicaWatch;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
+import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// followed: the partitions say when they have news, and only those are looked at.
 ///
 /// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
-/// loop goes into one answer; a follower that is busy with the last one is not disturbed at all.
+/// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
+/// also waits for the rest of the producers' requests: see [Linger].
 ///
 /// Thread-safety: owned by the shard of the connection; partitions report from theirs.
 /// Source: KIP-227 (sessions), KIP-903 (broker epochs).
@@ -44,6 +47,8 @@ final class ReplicaSession {
 
     private final Node node;
     private final Shard shard;
+    private final Alarm alarm;
+    private final Linger linger = new Linger();
     private final ReplicationThrottle throttle;
     private final int id;
     private final int replica;
@@ -58,8 +63,6 @@ final class ReplicaSession {
     private long brokerEpoch;
     private long lastUsedNs;
     private @Nullable Fetch current;
-    private Shard.@Nullable Timer timer;
-    private long ringsMs;
 
     /// The request that is being answered.
     private static final class Fetch {
@@ -84,6 +87,7 @@ final class ReplicaSession {
         this.throttle = throttle;
         this.node = node;
         this.shard = shard;
+        this.alarm = new Alarm(shard, this::readAgain);
         this.id = id;
         this.replica = replica;
     }
@@ -132,7 +136,7 @@ final class ReplicaSession {
         public void urgent() {
             news();
             urgent = true;
-            if (parked && wakeIsOnItsWay.compareAndSet(false, true)) {
+            if (linger.appended() && parked && wakeIsOnItsWay.compareAndSet(false, true)) {
                 shard.execute(ReplicaSession.this::wake);
             }
         }
@@ -164,11 +168,13 @@ final class ReplicaSession {
             entry.asked(target);
             due.add(entry);
         }
-        request.forgottenTopicsData()
-                .forEach(topic -> topic.partitions()
-                        .forEach(partition -> forget(new FetchTarget.Key(topic.topic(), topic.topicId(), partition))));
-        var fetch = new Fetch(call, request, full, steadyMs());
+        for (FetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
+            topic.partitions()
+                    .forEach(partition -> forget(new FetchTarget.Key(topic.topic(), topic.topicId(), partition)));
+        }
+        var fetch = new Fetch(call, request, full, shard.monotonicMs());
         current = fetch;
+        linger.returned(shard.monotonicMs());
 
         read(fetch);
         return fetch.response;
@@ -217,9 +223,9 @@ final class ReplicaSession {
                 due.add(entry);
             }
         }
-        List<Followed> looked = List.copyOf(due);
+        List<Followed> looked = new ArrayList<>(due);
         var budget = new ReadBudget(node.shards(), fetch.maxBytes);
-        Gather.gather(shard, looked, this::owner, entry -> readOne(entry, budget))
+        Gather.gatherInTurns(shard, looked, this::owner, entry -> readOne(entry, budget))
                 .whenComplete((outcomes, error) -> {
                     if (error == null) {
                         judge(fetch, looked, outcomes);
@@ -264,7 +270,7 @@ final class ReplicaSession {
     }
 
     private void judge(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
-        long nowMs = steadyMs();
+        long nowMs = shard.monotonicMs();
         boolean isWorthAnAnswer = nowMs >= fetch.expiresMs || followed.isEmpty();
         for (int index = 0; index < outcomes.size(); index++) {
             looked.get(index).isNew = false;
@@ -272,7 +278,11 @@ final class ReplicaSession {
                     || hasDeleted(looked.get(index), outcomes.get(index))
                     || (nowMs >= fetch.newsMs && isNews(looked.get(index), outcomes.get(index)));
         }
-        if (isWorthAnAnswer) {
+
+        boolean lingers = linger.holds(nowMs);
+        if (lingers) {
+            alarm.ringBy(linger.untilMs());
+        } else if (isWorthAnAnswer) {
             finish();
             fetch.response.complete(respond(fetch, looked, outcomes));
             return;
@@ -280,38 +290,17 @@ final class ReplicaSession {
         for (int index = 0; index < outcomes.size(); index++) {
             Followed entry = looked.get(index);
             if (entry.isWithheld) {
-                lookAgainBy(nowMs + Math.max(1, throttle.waitMs(nowMs)));
+                alarm.ringBy(nowMs + Math.max(1, throttle.waitMs(nowMs)));
             } else if (!fetch.full && !isNews(entry, outcomes.get(index))) {
                 due.remove(entry);
             }
             outcomes.get(index).release();
         }
-        lookAgainBy(nowMs < fetch.newsMs ? fetch.newsMs : fetch.expiresMs);
+        alarm.ringBy(nowMs < fetch.newsMs ? fetch.newsMs : fetch.expiresMs);
         parked = true;
-        if (urgent) {
+        if (lingers ? !linger.holds(nowMs) : urgent) {
             read(fetch);
         }
-    }
-
-    /// One timer serves all fetches of the session and is left to ring, so a busy follower sets almost none.
-    private void lookAgainBy(long dueMs) {
-        if (timer != null && ringsMs <= dueMs) {
-            return;
-        }
-        if (timer != null) {
-            timer.cancel();
-        }
-        ringsMs = dueMs;
-        timer = shard.schedule(dueMs - steadyMs(), () -> {
-            timer = null;
-            if (parked && current != null) {
-                read(current);
-            }
-        });
-    }
-
-    private long steadyMs() {
-        return shard.nanoTime() / 1_000_000;
     }
 
     private static boolean isUrgent(ReadOutcome outcome) {
@@ -330,6 +319,10 @@ final class ReplicaSession {
 
     private void wake() {
         wakeIsOnItsWay.set(false);
+        readAgain();
+    }
+
+    private void readAgain() {
         if (parked && current != null) {
             read(current);
         }
@@ -351,7 +344,7 @@ final class ReplicaSession {
             ReadOutcome outcome = outcomes.get(index);
             boolean fits = bytes == 0 || bytes + outcome.sizeInBytes() <= fetch.maxBytes;
             if (entry.isThrottled && fits) {
-                throttle.copied(outcome.sizeInBytes(), steadyMs());
+                throttle.copied(outcome.sizeInBytes(), shard.monotonicMs());
             }
             if (fits && !entry.isWithheld) {
                 // With records or without, the follower now knows what there is to know.
@@ -367,6 +360,7 @@ final class ReplicaSession {
                 outcome.release();
             }
         }
+        linger.departed(bytes, shard.monotonicMs());
         return new FetchResponse().sessionId(id).responses(topics);
     }
 

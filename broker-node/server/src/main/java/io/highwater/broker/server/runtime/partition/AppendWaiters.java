@@ -1,29 +1,28 @@
 package io.highwater.broker.server.runtime.partition;
 
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
-/// The producers that wait for a partition's high watermark, in the order of their offsets. One timer serves all of
-/// them: it is set when the line forms and looks again only as long as a producer waits in it.
+/// The producers that wait for a partition's high watermark, in the order of their offsets.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class AppendWaiters {
     private final Shard shard;
     private final ArrayDeque<Waiter> line = new ArrayDeque<>();
-    private Shard.@Nullable Timer timer;
-    private long watchedUntilMs;
+    private final Alarm alarm;
 
     private record Waiter(
             long nextOffset, long deadlineMs, AppendOutcome outcome, CompletableFuture<AppendOutcome> answer) {}
 
     AppendWaiters(Shard shard) {
         this.shard = shard;
+        this.alarm = new Alarm(shard, this::expire);
     }
 
     /// Completes with `outcome` when everything before `nextOffset` is there, or with a timeout.
@@ -31,9 +30,7 @@ final class AppendWaiters {
         long deadlineMs = shard.monotonicMs() + Math.max(1, timeoutMs);
         var waiter = new Waiter(nextOffset, deadlineMs, outcome, new CompletableFuture<>());
         line.addLast(waiter);
-        if (timer == null || deadlineMs < watchedUntilMs) {
-            watch(deadlineMs);
-        }
+        alarm.ringBy(deadlineMs);
         return waiter.answer();
     }
 
@@ -52,21 +49,12 @@ final class AppendWaiters {
         all.forEach(waiter -> waiter.answer().complete(failure));
     }
 
-    private void watch(long deadlineMs) {
-        if (timer != null) {
-            timer.cancel();
-        }
-        watchedUntilMs = deadlineMs;
-        timer = shard.schedule(deadlineMs - shard.monotonicMs(), this::expire);
-    }
-
     private void expire() {
-        timer = null;
         long nowMs = shard.monotonicMs();
         List<Waiter> late =
                 line.stream().filter(waiter -> waiter.deadlineMs() <= nowMs).toList();
         line.removeAll(late);
-        line.stream().mapToLong(Waiter::deadlineMs).min().ifPresent(this::watch);
+        line.stream().mapToLong(Waiter::deadlineMs).min().ifPresent(alarm::ringBy);
         late.forEach(waiter -> waiter.answer()
                 .complete(AppendOutcome.failed(
                         ErrorCode.REQUEST_TIMED_OUT,

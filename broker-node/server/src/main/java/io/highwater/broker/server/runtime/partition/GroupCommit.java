@@ -3,8 +3,10 @@ package io.highwater.broker.server.runtime.partition;
 import io.highwater.broker.log.FlushTask;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.metrics.LogMetrics;
+import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Background;
 
 /// Makes a log durable in the background, one flush at a time. Appends that arrive while one is under way share the
@@ -20,6 +22,10 @@ final class GroupCommit {
     private final PartitionLog log;
     private final Background background;
     private final LogMetrics metrics;
+    private final Linger linger = new Linger();
+    private final Alarm alarm;
+    private long unflushedBytes;
+    private boolean isPlanned;
     private boolean flushing;
 
     GroupCommit(Partition partition, Background background, LogMetrics metrics) {
@@ -27,6 +33,7 @@ final class GroupCommit {
         this.log = partition.log();
         this.background = background;
         this.metrics = metrics;
+        this.alarm = new Alarm(partition.shard(), this::plan);
     }
 
     /// Whether a flush is under way: until it ends, the files must stay where they are.
@@ -34,33 +41,67 @@ final class GroupCommit {
         return flushing;
     }
 
-    /// Something was appended.
-    ///
     /// @param rolled whether a segment was closed
-    void flushWhatIsNew(boolean rolled) {
-        boolean groupCommit = log.config().flushMode() == LogConfig.FlushMode.GROUP_COMMIT;
-        if (flushing || !partition.isInUse() || !(groupCommit || rolled)) {
+    void appended(int bytes, boolean rolled) {
+        if (waitsForDisk()) {
+            unflushedBytes += bytes;
+            linger.appended();
+        }
+        if (rolled || waitsForDisk()) {
+            plan();
+        }
+    }
+
+    /// The requests that are read in this turn of the event loop share the flush.
+    private void plan() {
+        if (isPlanned || flushing) {
             return;
         }
-        (groupCommit ? log.prepareFlush() : log.prepareFlushOfSealed()).ifPresent(this::flush);
+        if (linger.holds(partition.steadyMs())) {
+            alarm.ringBy(linger.untilMs());
+            return;
+        }
+        isPlanned = true;
+        partition.shard().execute(this::begin);
+    }
+
+    private boolean waitsForDisk() {
+        return log.config().flushMode() == LogConfig.FlushMode.GROUP_COMMIT;
+    }
+
+    private void begin() {
+        isPlanned = false;
+        if (!partition.isInUse()) {
+            return;
+        }
+        try {
+            (waitsForDisk() ? log.prepareFlush() : log.prepareFlushOfSealed()).ifPresent(this::flush);
+        } catch (DirectoryFaultException e) {
+            partition.fault(e);
+        }
     }
 
     private void flush(FlushTask task) {
         flushing = true;
+        linger.departed(unflushedBytes, partition.steadyMs());
+        unflushedBytes = 0;
         background.flush(partition.shard(), () -> run(task)).whenComplete((took, error) -> {
             flushing = false;
+            if (partition.isLeader()) {
+                linger.returned(partition.steadyMs());
+            }
             if (error == null) {
                 metrics.flushed(took);
                 log.flushed(task);
                 partition.durable();
                 if (log.durableOffset() < log.nextOffset()) {
-                    flushWhatIsNew(false);
+                    plan();
                 }
             } else if (error instanceof DiskFullException full) {
                 // Records are in their file, but their metadata is not: no producer is told that they are safe.
                 log.notFlushed(task);
                 partition.noRoomToFlush(full);
-                partition.shard().schedule(ROOM_CHECK_MS, () -> flushWhatIsNew(true));
+                partition.shard().schedule(ROOM_CHECK_MS, this::plan);
             } else {
                 partition.fault(error);
             }

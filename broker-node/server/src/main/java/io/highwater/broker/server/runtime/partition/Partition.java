@@ -331,7 +331,7 @@ public final class Partition {
             metrics.appended(bytes);
         }
         countProducers();
-        commit.flushWhatIsNew(rolled);
+        commit.appended(bytes, rolled);
         if (!watches.isEmpty()) {
             watches.forEach(ReplicaWatch::urgent);
         }
@@ -346,7 +346,7 @@ public final class Partition {
 
     // --- waiting fetches
 
-    /// Calls the waiter once when there is more to read.
+    /// Calls the waiter once when there is more to read, or less, or the role has changed.
     public void park(FetchWaiter waiter) {
         parked.add(waiter);
     }
@@ -427,6 +427,7 @@ public final class Partition {
             return ErrorCode.OFFSET_OUT_OF_RANGE;
         }
         ErrorCode error = log.deleteRecords(before);
+        wakeParked();
         // Or they would be back when a follower leads.
         watches.forEach(ReplicaWatch::urgent);
         return error;
@@ -446,6 +447,7 @@ public final class Partition {
                         .addKeyValue("offset", log.logStartOffset())
                         .log("dropped old segments");
                 deleteLater(deletion);
+                wakeParked();
             }
         } catch (DiskFullException e) {
             LOG.atDebug().addKeyValue("partition", id).setCause(e).log("no room to drop old segments; tried again");

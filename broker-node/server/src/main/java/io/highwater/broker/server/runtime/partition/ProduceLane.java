@@ -61,11 +61,14 @@ final class ProduceLane {
     /// buffer must stay valid until then.
     CompletionStage<AppendOutcome> enter(
             ByteBuf produced, Function<BatchValidation, CompletionStage<AppendOutcome>> next) {
+        if (!busy && Intake.glance(produced, config.get(), shard.nowMs()) instanceof Intake.Glance.Known(var verdict)) {
+            return next.apply(verdict);
+        }
         var here = new Waiting(produced, next, new CompletableFuture<>());
         if (busy) {
             line.addLast(here);
         } else {
-            judge(here);
+            judgeElsewhere(here);
         }
         return here.answer();
     }

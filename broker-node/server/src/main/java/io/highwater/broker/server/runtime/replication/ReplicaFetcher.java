@@ -54,8 +54,11 @@ final class ReplicaFetcher {
     private final int leaderId;
     private final Map<Key, Entry> entries = new HashMap<>();
     /// What the next request has to name.
-    private final Set<Entry> changed = new LinkedHashSet<>();
+    private Set<Entry> changed = new LinkedHashSet<>();
     private final List<Key> forgotten = new ArrayList<>();
+    /// Looked up for each session: a node gets another address only by a restart, which ends its sessions.
+    private Optional<Peer> leader = Optional.empty();
+
     private int sessionId;
     private int sessionEpoch;
     private State state = State.READY;
@@ -72,7 +75,18 @@ final class ReplicaFetcher {
         BUSY
     }
 
-    private record Key(Uuid topicId, int partition) {}
+    /// The generated methods of a record are slow until the second compiler has seen them.
+    private record Key(Uuid topicId, int partition) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that && partition == that.partition && topicId.equals(that.topicId);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * topicId.hashCode() + partition;
+        }
+    }
 
     private static final class Entry {
         final Key key;
@@ -149,7 +163,9 @@ final class ReplicaFetcher {
             owner.ended(this);
             return;
         }
-        Optional<Peer> leader = owner.address(leaderId);
+        if (sessionEpoch == 0) {
+            leader = owner.address(leaderId);
+        }
         long brokerEpoch = owner.brokerEpoch();
         if (leader.isEmpty() || brokerEpoch < 0) {
             state = State.BUSY;
@@ -194,14 +210,16 @@ final class ReplicaFetcher {
         }
         forgotten.clear();
         for (Entry entry : changed) {
-            entry.partition.following().ifPresent(following -> {
-                entry.asked = following.next();
+            Optional<Following> following = entry.partition.following();
+            if (following.isPresent()) {
+                entry.asked = following.get().next();
                 topicOf(request.topics(), entry.key.topicId())
                         .partitions()
                         .add(wanted(entry.key.partition(), entry.asked, entry.partition.logStartOffset()));
-            });
+            }
         }
-        changed.clear();
+        // Clearing a set takes as long as it once was large.
+        changed = new LinkedHashSet<>();
         return request;
     }
 

@@ -20,6 +20,11 @@ public interface Background {
     /// As [#submit] for work that does nothing but wait for the disk.
     <T> CompletionStage<T> flush(Shard home, Callable<T> work);
 
+    /// As [#submit], for a read that a client waits for: it does not queue behind recovery, deletion or flushes.
+    default <T> CompletionStage<T> read(Shard home, Callable<T> work) {
+        return submit(home, work);
+    }
+
     /// Does the same to all, as many at a time as may wait for the disk, and returns when all is done. Blocking.
     <T> void inParallel(Collection<T> all, Consumer<T> work);
 

@@ -24,13 +24,16 @@ public final class BackgroundThreads implements Background, AutoCloseable {
     /// threads.
     private static final int FLUSHES = 16;
 
+    private static final int READS = 8;
+
     private final ThreadPoolExecutor threads;
+    private final ThreadPoolExecutor reading = pool(READS, "reading-");
     /// Long computations have threads of their own, so that no flush waits for them.
     private final ThreadPoolExecutor computing;
     /// Wakes the thread that slept last, so that a single busy log keeps to one thread.
     private final ForkJoinPool flushes;
 
-    /// @param count how many work at a time, besides those that compute or flush
+    /// @param count how many work at a time, besides those that compute, read or flush
     public BackgroundThreads(int count) {
         threads = pool(count, "background-");
         computing = pool(Runtime.getRuntime().availableProcessors(), "computing-");
@@ -73,6 +76,11 @@ public final class BackgroundThreads implements Background, AutoCloseable {
         return submit(flushes, home, work);
     }
 
+    @Override
+    public <T> CompletionStage<T> read(Shard home, Callable<T> work) {
+        return submit(reading, home, work);
+    }
+
     private static <T> CompletionStage<T> submit(Executor pool, Shard home, Callable<T> work) {
         var result = new CompletableFuture<T>();
         pool.execute(() -> {
@@ -105,6 +113,7 @@ public final class BackgroundThreads implements Background, AutoCloseable {
     @Override
     public void close() {
         close(computing);
+        close(reading);
         close(threads);
         close(flushes);
     }

@@ -35,12 +35,12 @@ public final class EventLoopShard implements Shard {
 
     @Override
     public void execute(Runnable task) {
-        loop.execute(() -> guarded(task));
+        loop.execute(new Guarded(id, task));
     }
 
     @Override
     public Timer schedule(long delayMs, Runnable task) {
-        ScheduledFuture<?> future = loop.schedule(() -> guarded(task), Math.max(0, delayMs), TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> future = loop.schedule(new Guarded(id, task), Math.max(0, delayMs), TimeUnit.MILLISECONDS);
         return () -> future.cancel(false);
     }
 
@@ -55,11 +55,14 @@ public final class EventLoopShard implements Shard {
     }
 
     /// The loop's last line of defence: a task that fails must neither vanish nor end the thread.
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException e) {
-            LOG.atError().addKeyValue("shard", id).setCause(e).log("a task failed");
+    private record Guarded(int shard, Runnable task) implements Runnable {
+        @Override
+        public void run() {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.atError().addKeyValue("shard", shard).setCause(e).log("a task failed");
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends the parts of a request to the shards that own them and collects what comes back.
 public final class Gather {
-    private Gather() {}
+    private static final long TURN_NS = 500_000;
+
+private Gather() {}
 
     /// Runs each part on its shard (one task for all parts of a shard) and completes on `home` with the results in the
     /// order of the parts. Fails when one part fails, but not before all have ended: until then they may still
@@ -21,19 +24,14 @@ public final class Gather {
     /// @param work  starts a part; runs on its owner and may complete anywhere
     public static <P, T> CompletionStage<List<T>> gather(
             Shard home, List<P> parts, Function<P, Shard> owner, Function<P, CompletionStage<T>> work) {
-        var all = new CompletableFuture<List<T>>();
-        if (parts.isEmpty()) {
-            all.complete(List.of());
-            return all;
-        }
-        var slots = new Slots<T>(home, parts.size(), all);
-        for (var byOwner : byOwner(parts, owner)) {
-            byOwner.shard().run(() -> byOwner.indexes().forEach(index -> start(slots, index, work, parts.get(index))));
-        }
-        return all;
-    }
+        return new Gathering<>(home, parts, work, false).start(owner); }
 
-    /// Completes on `home` when all steps have ended; fails when one of them did.
+/// As [#gather], but a shard serves its sockets between the parts when they take long. So the parts of a later request
+/// may overtake them.
+public static <P, T> CompletionStage<List<T>> gatherInTurns(Shard home, List<P> parts, Function<P, Shard> owner, Function<P, CompletionStage<T>> work) {
+return new Gathering<>(home, parts, work, parts.size() > 1).start(owner); }
+
+/// Completes on `home` when all steps have ended; fails when one of them did.
     public static CompletionStage<Void> allOf(Shard home, List<? extends CompletionStage<?>> steps) {
         var all = new CompletableFuture<Void>();
         CompletionStage<Void> done = CompletableFuture.allOf(
@@ -48,80 +46,71 @@ public final class Gather {
         return all;
     }
 
-    private static <P, T> void start(Slots<T> slots, int index, Function<P, CompletionStage<T>> work, P part) {
-        CompletionStage<T> result;
-        try {
-            result = work.apply(part);
-        } catch (RuntimeException e) {
-            slots.fail(e);
-            return;
-        }
-        result.whenComplete((value, error) -> {
-            if (error == null) {
-                slots.put(index, value);
-            } else {
-                slots.fail(error);
-            }
-        });
-    }
+    /// One call, and its results so far. Each is written by one thread; the counter publishes them.
+private static final class Gathering<P, T> implements Runnable {
+private final Shard home;
+private final List<P> parts;
+private final Function<P, CompletionStage<T>> work;
+private final boolean yields;
+private final Shard[] owners;
+private final @Nullable Object[] values;
+private final AtomicInteger missing;
+private final AtomicReference<@Nullable Throwable> firstError = new AtomicReference<>();
+private final CompletableFuture<List<T>> all = new CompletableFuture<>();
 
-    private record OfShard(Shard shard, List<Integer> indexes) {}
+Gathering(Shard home, List<P> parts, Function<P, CompletionStage<T>> work, boolean yields) {
+this.home = home; this.parts = parts; this.work = work; this.yields = yields;
+this.owners = new Shard[parts.size()]; this.values = new Object[parts.size()]; this.missing = new AtomicInteger(parts.size()); }
 
-    private static <P> List<OfShard> byOwner(List<P> parts, Function<P, Shard> owner) {
-        var groups = new ArrayList<OfShard>();
-        for (int index = 0; index < parts.size(); index++) {
-            Shard shard = owner.apply(parts.get(index));
-            OfShard group = find(groups, shard);
-            if (group == null) {
-                group = new OfShard(shard, new ArrayList<>());
-                groups.add(group);
-            }
-            group.indexes().add(index);
-        }
-        return groups;
-    }
+/// The other shards are asked first, so that they work while this one does.
+CompletionStage<List<T>> start(Function<P, Shard> owner) {
+for (int index = 0; index < owners.length; index++) { owners[index] = owner.apply(parts.get(index)); }
+var asked = new ArrayList<Shard>();
+Shard current = null;
+for (Shard shard : owners) {
+if (shard.isCurrent()) { current = shard; }
+else if (!asked.contains(shard)) { asked.add(shard); shard.execute(() -> startOwn(shard, 0)); }
+}
+if (current != null) { startOwn(current, 0); } else if (parts.isEmpty()) { all.complete(List.of()); }
+return all; }
 
-    private static @Nullable OfShard find(List<OfShard> groups, Shard shard) {
-        for (OfShard group : groups) {
-            if (group.shard().id() == shard.id()) {
-                return group;
-            }
-        }
-        return null;
-    }
+private void startOwn(Shard shard, int from) {
+long beginNs = yields ? shard.nanoTime() : 0;
+for (int index = from; index < owners.length; index++) {
+if (!owners[index].equals(shard)) { continue; }
+startPart(index);
+if (yields && shard.nanoTime() - beginNs > TURN_NS) {
+int next = index + 1;
+// A timer, because a task would run before the sockets are looked at.
+shard.schedule(0, () -> startOwn(shard, next));
+return;
+} } }
 
-    /// The results so far. Each slot is written by one thread; the counter publishes them.
-    private static final class Slots<T> {
-        private final Shard home;
-        private final @Nullable Object[] values;
-        private final AtomicInteger missing;
-        private final AtomicReference<@Nullable Throwable> firstError = new AtomicReference<>();
-        private final CompletableFuture<List<T>> all;
+private void startPart(int index) {
+CompletableFuture<T> result;
+try { result = work.apply(parts.get(index)).toCompletableFuture(); } catch (RuntimeException e) { fail(e); return; }
+if (result.state() == Future.State.SUCCESS) { put(index, result.join()); return; }
+var _ = result.whenComplete((value, error) -> { if (error == null) { put(index, value); } else { fail(error); } });
+}
 
-        Slots(Shard home, int count, CompletableFuture<List<T>> all) {
-            this.home = home;
-            this.values = new Object[count];
-            this.missing = new AtomicInteger(count);
-            this.all = all;
-        }
-
-        void put(int index, T value) {
+private void put(int index, T value) {
             values[index] = value;
             ended();
         }
 
-        void fail(Throwable error) {
+        private void fail(Throwable error) {
             firstError.compareAndSet(null, error);
             ended();
         }
 
         private void ended() {
             if (missing.decrementAndGet() == 0) {
-                home.run(this::complete);
+                home.run(this);
             }
         }
 
-        private void complete() {
+        @Override
+        public void run() {
             Throwable error = firstError.get();
             if (error == null) {
                 all.complete(list());

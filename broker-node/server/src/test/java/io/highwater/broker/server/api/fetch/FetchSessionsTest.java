@@ -19,7 +19,7 @@ class FetchSessionsTest {
     private static final short VERSION = 17;
     private static final long LATER = 200_000;
 
-    private final FetchSessions sessions = new FetchSessions(2, new SplittableRandom(1));
+    private final FetchSessions sessions = new FetchSessions(Runnable::run, 2, new SplittableRandom(1));
 
     @Test
     void aFirstRequestOpensASessionAndNamesEverything() {
@@ -118,31 +118,32 @@ class FetchSessionsTest {
 
     @Test
     void onlyNewsIsTold() {
-        var session = new FetchSession(1, true, 0);
+        var session = new FetchSession(Runnable::run, 1, true, 0);
         var key = new FetchTarget.Key("", TOPIC, 0);
         session.update(List.of(new FetchTarget(key, 0, 100, -1, -1)), List.of());
+        var entry = session.takeDue().getFirst();
 
-        assertThat(session.isNews(key, data(5, 0))).isTrue();
-        assertThat(session.isNews(key, data(5, 0))).isFalse();
-        assertThat(session.isNews(key, data(6, 0))).isTrue();
-        assertThat(session.isNews(key, data(6, 10))).isTrue();
-        assertThat(session.isNews(key, data(6, 0))).isFalse();
-        assertThat(session.isNews(key, data(-1, 0).errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code())))
+        assertThat(entry.isNews(data(5, 0))).isTrue();
+        assertThat(entry.isNews(data(5, 0))).isFalse();
+        assertThat(entry.isNews(data(6, 0))).isTrue();
+        assertThat(entry.isNews(data(6, 10))).isTrue();
+        assertThat(entry.isNews(data(6, 0))).isFalse();
+        assertThat(entry.isNews(data(-1, 0).errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code())))
                 .isTrue();
-        assertThat(session.isNews(key, data(6, 0))).isTrue();
+        assertThat(entry.isNews(data(6, 0))).isTrue();
     }
 
     @Test
-    void whoeverHadDataGoesToTheEndOfTheLine() {
-        var session = new FetchSession(1, true, 0);
-        var first = new FetchTarget.Key("", TOPIC, 0);
-        var second = new FetchTarget.Key("", TOPIC, 1);
-        session.update(
-                List.of(new FetchTarget(first, 0, 100, -1, -1), new FetchTarget(second, 0, 100, -1, -1)), List.of());
+    void aPartitionIsReadAgainOnlyAfterItsReportOrANewPosition() {
+        var session = sessions.begin(request(0, 0, 0, 1, 2), VERSION, 0).session();
+        var entries = session.takeDue();
+        assertThat(partitions(sessions.begin(request(session.id(), 1), VERSION, 0)))
+                .isEmpty();
 
-        session.isNews(first, data(5, 10));
+        entries.get(2).wake();
 
-        assertThat(session.targets()).extracting(FetchTarget::key).containsExactly(second, first);
+        assertThat(partitions(sessions.begin(request(session.id(), 2, 0), VERSION, 0)))
+                .containsExactly(2, 0);
     }
 
     private static FetchResponse.PartitionData data(long highWatermark, int bytes) {
@@ -153,8 +154,8 @@ class FetchSessionsTest {
     }
 
     private static List<Integer> partitions(FetchSessions.Context context) {
-        return context.targets().stream()
-                .map(target -> target.key().partition())
+        return context.session().takeDue().stream()
+                .map(entry -> entry.target().key().partition())
                 .toList();
     }
 
