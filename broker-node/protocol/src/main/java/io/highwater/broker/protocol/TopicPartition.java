@@ -28,7 +28,8 @@ public record TopicPartition(String topic, int partition) {
 
     @Override
     public int hashCode() {
-        return 31 * topic.hashCode() + partition;
+        // Scattered, because `Map.copyOf` takes quadratic time for overlapping runs of hashes.
+return topic.hashCode() + 0x9E3779B1 * partition;
     }
 
     /// The form of folder names and logs: `orders-3`.

@@ -113,7 +113,7 @@ record GroupGauges(Node node, Peers peers) {
     private Map<TopicPartition, Long> ends(List<Commit> commits) {
         var ends = new HashMap<TopicPartition, Long>();
         NodeGauges.await(node.partitions()
-                        .askAll(node.shards().first(), partition -> Map.of(partition.id(), partition.highWatermark())))
+                        .survey(node.shards().first(), partition -> Map.of(partition.id(), partition.highWatermark())))
                 .forEach(ends::putAll);
         var answers = new ArrayList<CompletionStage<ListOffsetsResponse>>();
         commits.stream()

@@ -35,7 +35,7 @@ record KafkaGauges(Node node) {
 
     List<KafkaMetric> read() {
         List<Replica> replicas =
-                NodeGauges.await(node.partitions().askAll(node.shards().first(), Replica::of));
+                NodeGauges.await(node.partitions().survey(node.shards().first(), Replica::of));
         Stream<KafkaMetric> sums = Stream.of(
                 sum("PartitionCount", replicas.size()),
                 sum("LeaderCount", count(replicas, _ -> true)),

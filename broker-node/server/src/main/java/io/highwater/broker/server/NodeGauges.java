@@ -66,7 +66,7 @@ final class NodeGauges {
     }
 
     private List<Long> sizes() {
-        return await(node.partitions().askAll(node.shards().first(), Partition::sizeInBytes));
+        return await(node.partitions().survey(node.shards().first(), Partition::sizeInBytes));
     }
 
     static <T> T await(CompletionStage<T> answer) {

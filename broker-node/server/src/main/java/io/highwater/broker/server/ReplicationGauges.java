@@ -41,7 +41,7 @@ final class ReplicationGauges {
     private List<ReplicationState> states() {
         return node
                 .partitions()
-                .askAll(node.shards().first(), ReplicationState::of)
+                .survey(node.shards().first(), ReplicationState::of)
                 .toCompletableFuture()
                 .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join()

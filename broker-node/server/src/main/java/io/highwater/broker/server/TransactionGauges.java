@@ -41,7 +41,7 @@ record TransactionGauges(Node node, long maxTimeoutMs) {
 
     private List<Sample> sum(ToLongFunction<Partition> value) {
         List<Long> values = node.partitions()
-                .askAll(node.shards().first(), partition -> partition.isLeader() ? value.applyAsLong(partition) : 0)
+                .survey(node.shards().first(), partition -> partition.isLeader() ? value.applyAsLong(partition) : 0)
                 .toCompletableFuture()
                 .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();

@@ -39,7 +39,7 @@ public final class ReplicaLagCheck implements AutoCloseable {
 
     private void check() {
         if (metadata.image().brokers().size() > 1) {
-            partitions.askAll(shard, ReplicaLagCheck::check);
+            partitions.survey(shard, ReplicaLagCheck::check);
         }
         schedule();
     }

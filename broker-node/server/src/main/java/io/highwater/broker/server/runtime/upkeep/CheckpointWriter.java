@@ -40,7 +40,7 @@ public final class CheckpointWriter {
                 return;
             }
             List<Storage.Position> positions = partitions
-                    .askAll(shard, Partition::position)
+                    .survey(shard, Partition::position)
                     .toCompletableFuture()
                     .join();
             if (!positions.equals(written)) {

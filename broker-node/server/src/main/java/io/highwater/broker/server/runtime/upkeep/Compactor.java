@@ -141,7 +141,7 @@ public final class Compactor implements AutoCloseable {
     // --- what to do next
 
     private Optional<Candidate> survey() {
-        List<Candidate> candidates = join(partitions.<Optional<Candidate>>askAll(shard, this::candidate)).stream()
+        List<Candidate> candidates = join(partitions.<Optional<Candidate>>survey(shard, this::candidate)).stream()
                 .flatMap(Optional::stream)
                 .toList();
         metrics.surveyed(

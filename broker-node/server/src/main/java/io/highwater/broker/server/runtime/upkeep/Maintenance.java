@@ -64,7 +64,7 @@ public final class Maintenance {
     private void applyRetention() {
         long expirationMs = producerExpirationMs.getAsLong();
         partitions
-                .askAll(shard, partition -> {
+                .survey(shard, partition -> {
                     partition.cleanUp(expirationMs);
                     return partition.id();
                 })
