@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The life of a node in a few seconds: it starts with nothing and again on what is there by then, and it works in a
-/// cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) later starts more quickly, and serves its first
-/// requests with compiled code.
+/// cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) makes later starts quicker.
 final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);

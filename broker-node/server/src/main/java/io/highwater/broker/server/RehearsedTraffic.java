@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 /// The daily work of a cluster: an idempotent producer writes to a replicated partition, and a consumer waits at its
 /// end.
 final class RehearsedTraffic {
-    /// Enough that the code that runs once for each request passes for hot.
-    private static final int ROUNDS = 1_700;
+    /// Enough to load and link the code. Thousands of rounds gave no quicker warm-up.
+    private static final int ROUNDS = 20;
 
     /// With its header, each batch is worth an entry in the index.
     private static final int VALUE_BYTES = 4_096;

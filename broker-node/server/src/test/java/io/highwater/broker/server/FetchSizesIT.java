@@ -81,6 +81,18 @@ class FetchSizesIT {
         }
     }
 
+    @Test
+    void aPartitionThatWasQuietThroughManyFetchesDeliversAgain() throws Exception {
+        try (var consumer = consumerOfNew("quiet", Map.of("fetch.max.wait.ms", 5))) {
+            for (int number = 0; number < 2 * PARTITIONS; number++) {
+                assertThat(consumer.poll(Duration.ofMillis(20))).isEmpty();
+                producer.send(new ProducerRecord<>("quiet", number % PARTITIONS, null, "record"))
+                        .get();
+                assertThat(consumer.poll(Duration.ofSeconds(20))).hasSize(1);
+            }
+        }
+    }
+
     /// One node leads all partitions, so that they meet in one fetch.
     private static KafkaConsumer<String, String> consumerOfNew(String topic, Map<String, Object> sizes)
             throws Exception {

@@ -96,6 +96,11 @@ final class ReplicaSession {
         return replica;
     }
 
+    /// Whether the follower has had its first answer, and has not come back.
+    boolean isUnused() {
+        return current == null && nextEpoch == 1;
+    }
+
     boolean isIdleFor(long ns) {
         return current == null && shard.nanoTime() - lastUsedNs > ns;
     }

@@ -7,9 +7,9 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Shard;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
@@ -23,11 +23,14 @@ final class ReplicaSessions {
     /// A follower comes back after its longest wait; one that does not has another session by now.
     private static final long FORGOTTEN_NS = 60_000_000_000L;
 
+    /// Each session hears of every append, so a follower that only ever begins them must not pile them up.
+    private static final int MAX_UNUSED = 64;
+
     private final Node node;
     private final Shard shard;
     private final ReplicationThrottle throttle;
     private final RandomGenerator random;
-    private final Map<Integer, ReplicaSession> sessions = new HashMap<>();
+    private final SequencedMap<Integer, ReplicaSession> sessions = new LinkedHashMap<>();
 
     /// @param random for the ids
     ReplicaSessions(Node node, Shard shard, ReplicationThrottle throttle, RandomGenerator random) {
@@ -50,9 +53,12 @@ final class ReplicaSessions {
     }
 
     private ReplicaSession begin(FetchRequest request) {
-        for (Iterator<ReplicaSession> all = sessions.values().iterator(); all.hasNext(); ) {
+        int unused = 0;
+        for (Iterator<ReplicaSession> all = sessions.reversed().values().iterator(); all.hasNext(); ) {
             ReplicaSession session = all.next();
-            if (session.isIdleFor(FORGOTTEN_NS)) {
+            boolean isOwnUnused = session.replica() == request.replicaState().replicaId() && session.isUnused();
+            unused += isOwnUnused ? 1 : 0;
+            if (session.isIdleFor(FORGOTTEN_NS) || (isOwnUnused && unused > MAX_UNUSED)) {
                 session.end();
                 all.remove();
             }

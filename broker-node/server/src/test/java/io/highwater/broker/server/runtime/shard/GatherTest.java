@@ -2,6 +2,7 @@ package io.highwater.broker.server.runtime.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,21 @@ import org.junit.jupiter.api.Test;
 class GatherTest {
     private final ManualShard shard = new ManualShard();
     private final List<CompletableFuture<String>> parts = List.of(new CompletableFuture<>(), new CompletableFuture<>());
+
+    @Test
+    void slowPartsLeaveTheShardToOthersInBetween() {
+        var started = new ArrayList<Integer>();
+        var all = Gather.gatherInTurns(shard, List.of(0, 1), _ -> shard, part -> {
+            started.add(part);
+            shard.pass(1);
+            return CompletableFuture.completedFuture(part);
+        });
+        assertThat(started).containsExactly(0);
+
+        shard.pass(0);
+
+        assertThat(all).isCompletedWithValue(List.of(0, 1));
+    }
 
     @Test
     void resultsComeInTheOrderOfTheParts() {
