@@ -29,7 +29,7 @@ public record TopicPartition(String topic, int partition) {
     @Override
     public int hashCode() {
         // Scattered, because `Map.copyOf` takes quadratic time for overlapping runs of hashes.
-return topic.hashCode() + 0x9E3779B1 * partition;
+        return topic.hashCode() + 0x9E3779B1 * partition;
     }
 
     /// The form of folder names and logs: `orders-3`.

@@ -159,8 +159,11 @@ final class EntryTable implements AutoCloseable {
 
     /// Shows the entries to tools that read the file, each time their number has doubled: opening the file costs more
     /// than
-/// the append does. Without room on the disk they follow later.
-void publish() { if (count < 2 * written) { return; }
+    /// the append does. Without room on the disk they follow later.
+    void publish() {
+        if (count < 2 * written) {
+            return;
+        }
         try {
             writeSmall();
         } catch (DiskFullException _) {

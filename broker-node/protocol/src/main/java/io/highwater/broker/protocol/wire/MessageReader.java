@@ -16,9 +16,11 @@ public final class MessageReader {
     private static final int NULL_LENGTH = -1;
 
     private final ByteBuf in;
+    private final int start;
 
     public MessageReader(ByteBuf in) {
         this.in = in;
+        this.start = in.readerIndex();
     }
 
     /// How many bytes have not been read yet.
@@ -227,6 +229,6 @@ public final class MessageReader {
     }
 
     private int position() {
-        return in.readerIndex();
+        return in.readerIndex() - start;
     }
 }

@@ -189,7 +189,7 @@ final class FetchOperation implements FetchWaiter {
             target.isAtRest = partition.isLeader()
                     && rack.isEmpty()
                     && outcome.divergence().isEmpty()
-                    && wanted.offset() >= reader.end(committedOnly);
+                    && wanted.offset() >= outcome.highWatermark();
         }
         return CompletableFuture.completedFuture(outcome);
     }

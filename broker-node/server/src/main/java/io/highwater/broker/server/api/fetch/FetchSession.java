@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ final class FetchSession {
         private FetchTarget target;
         private long highWatermark = UNKNOWN;
         private long logStartOffset = UNKNOWN;
-        private @Nullable Partition parkedAt;
+        private volatile @Nullable Partition parkedAt;
         private boolean isForgotten;
 
         private Entry(FetchTarget target) {
@@ -66,6 +65,8 @@ final class FetchSession {
 
         @Override
         public void wake() {
+            // The session of a client that has gone must not keep a deleted partition in memory.
+            parkedAt = null;
             shard.execute(() -> {
                 if (!isForgotten) {
                     due.add(this);
@@ -143,7 +144,7 @@ final class FetchSession {
     }
 
     private void forget(List<FetchTarget.Key> keys) {
-        var parked = new LinkedHashMap<Shard, List<Entry>>();
+        var unparking = new LinkedHashMap<Shard, List<Runnable>>();
         for (FetchTarget.Key key : keys) {
             Entry entry = entries.remove(key);
             if (entry == null) {
@@ -151,13 +152,14 @@ final class FetchSession {
             }
             entry.isForgotten = true;
             due.remove(entry);
-            if (entry.parkedAt != null) {
-                parked.computeIfAbsent(entry.parkedAt.shard(), _ -> new ArrayList<>())
-                        .add(entry);
+            Partition partition = entry.parkedAt;
+            if (partition != null) {
+                unparking
+                        .computeIfAbsent(partition.shard(), _ -> new ArrayList<>())
+                        .add(() -> partition.unpark(entry));
             }
         }
-        parked.forEach((owner, own) -> owner.run(() ->
-                own.forEach(entry -> Objects.requireNonNull(entry.parkedAt).unpark(entry))));
+        unparking.forEach((owner, steps) -> owner.run(() -> steps.forEach(Runnable::run)));
     }
 
     /// Wakes `request` at each change, until [#answered]. With other ACLs than last time, all partitions are due.

@@ -44,22 +44,27 @@ public final class Partitions {
                 .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
     }
 
-    /// As [#askAll], but the shards serve their clients in between: 10,000 partitions take a tenth of a second. A partition that comes or goes meanwhile may be left out.
-public <T> CompletionStage<List<T>> survey(Shard home, Function<Partition, T> question) {
-return Gather.gather(home, shards.all(), shard -> shard, shard -> surveyOwn(shard, question)).thenApply(parts -> parts.stream().flatMap(List::stream).toList());
-}
+    /// As [#askAll], but the shards serve their clients in between: 10,000 partitions take a tenth of a second. A
+    /// partition that comes or goes meanwhile may be left out.
+    public <T> CompletionStage<List<T>> survey(Shard home, Function<Partition, T> question) {
+        return Gather.gather(home, shards.all(), shard -> shard, shard -> surveyOwn(shard, question))
+                .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
+    }
 
-private <T> CompletionStage<List<T>> surveyOwn(Shard shard, Function<Partition, T> question) {
-Map<TopicPartition, Partition> own = byShard.get(shard.id());
-var answers = new ArrayList<T>(own.size());
-return Gather.gatherInTurns(shard, new ArrayList<>(own.keySet()), _ -> shard, id -> {
-Partition partition = own.get(id);
-if (partition != null) { answers.add(question.apply(partition)); }
-return CompletableFuture.completedFuture(id);
-}).thenApply(_ -> answers);
-}
+    private <T> CompletionStage<List<T>> surveyOwn(Shard shard, Function<Partition, T> question) {
+        Map<TopicPartition, Partition> own = byShard.get(shard.id());
+        var answers = new ArrayList<T>(own.size());
+        return Gather.gatherInTurns(shard, new ArrayList<>(own.keySet()), _ -> shard, id -> {
+                    Partition partition = own.get(id);
+                    if (partition != null) {
+                        answers.add(question.apply(partition));
+                    }
+                    return CompletableFuture.completedFuture(id);
+                })
+                .thenApply(_ -> answers);
+    }
 
-/// Only on the shard that owns the partition.
+    /// Only on the shard that owns the partition.
     public void add(Partition partition) {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
         partition.onProducers(producers::changed);

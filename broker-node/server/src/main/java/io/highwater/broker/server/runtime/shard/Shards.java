@@ -20,7 +20,7 @@ public final class Shards {
     /// The shard that owns a partition and everything that is bound to it.
     public Shard of(TopicPartition partition) {
         // Consecutive, so that the partitions of a topic are spread evenly.
-int hash = 31 * partition.topic().hashCode() + partition.partition();
+        int hash = 31 * partition.topic().hashCode() + partition.partition();
         return shards.get(Math.floorMod(hash ^ (hash >>> 16), shards.size()));
     }
 
