@@ -157,13 +157,8 @@ final class EntryTable implements AutoCloseable {
         written = count;
     }
 
-    /// Shows the entries to tools that read the file, each time their number has doubled: opening the file costs more
-    /// than
-    /// the append does. Without room on the disk they follow later.
+    /// Makes the new entries visible in the file. Without room on the disk they follow later.
     void publish() {
-        if (count < 2 * written) {
-            return;
-        }
         try {
             writeSmall();
         } catch (DiskFullException _) {

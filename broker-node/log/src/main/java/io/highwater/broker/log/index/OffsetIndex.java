@@ -144,7 +144,7 @@ public final class OffsetIndex implements AutoCloseable {
         }
     }
 
-    /// Makes at least half of the entries visible in the file.
+    /// Makes the new entries visible in the file.
     public void publish() {
         table.publish();
     }

@@ -126,7 +126,7 @@ public final class TimeIndex implements AutoCloseable {
         return table.isAlmostFull();
     }
 
-    /// Makes at least half of the entries visible in the file.
+    /// Makes the new entries visible in the file.
     public void publish() {
         table.publish();
     }

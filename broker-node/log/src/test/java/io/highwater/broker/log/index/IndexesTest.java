@@ -126,14 +126,14 @@ class IndexesTest {
     }
 
     @Test
-    void anIndexInUseShowsMostOfItsEntriesAndEndsInZeros() {
+    void anIndexInUseShowsItsEntriesAndEndsInZeros() {
         for (var i = 1; i <= 1_000; i++) {
             offsets.append(100 + i, i * 10);
             offsets.publish();
 
             var bytes = ByteBuffer.wrap(disk.readAll(FILE));
-            assertThat(bytes.getInt(i / 2 * 8)).isEqualTo(i / 2 + 1);
-            assertThat(bytes.getLong(Math.min(i * 8, bytes.limit() - 8))).isZero();
+            assertThat(bytes.getInt((i - 1) * 8)).isEqualTo(i);
+            assertThat(bytes.getLong(i * 8)).isZero();
         }
 
         assertThat(offsets.isSane(10_001)).isTrue();

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// for five. Producers with five requests in flight send the next five as soon as they have their answers, so the trip
 /// waits for as many appends as were in flight during the last one.
 ///
-/// It never waits for a producer with one request in flight, after small appends, or after a pause.
+/// It never waits after a lone append, after small appends, or after a pause.
 ///
 /// Thread-safety: [#appended] may be called from any thread, the rest by one owner.
 public final class Linger {
