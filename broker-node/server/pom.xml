@@ -136,7 +136,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Much of their time these tests wait: for elections, for quotas, for nodes that are away. -->
-          <forkCount>4</forkCount>
+          <forkCount>3</forkCount>
         </configuration>
       </plugin>
       <plugin>

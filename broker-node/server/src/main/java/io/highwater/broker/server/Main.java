@@ -25,7 +25,6 @@ public final class Main {
     private static final int WRONG_USAGE = 2;
     private static final int CANNOT_GO_ON = 3;
     private static final long NANOS_PER_MS = 1_000_000;
-    private static final long POOLING_BYTES_PER_CORE = 24 * 1024 * 1024;
 
     private static final String USAGE = """
         usage: java -jar broker-server.jar [server.properties] [--override key=value ...]
@@ -59,22 +58,14 @@ public final class Main {
     public static void main(String[] arguments) throws InterruptedException {
         LineLogging.install();
         // Flight recorder events of every buffer would cost a third of a second at the start.
-        setDefault("io.netty.jfr.enabled", "false");
+        System.setProperty("io.netty.jfr.enabled", System.getProperty("io.netty.jfr.enabled", "false"));
         // Watched buffers are of another class, so the compiler could inline no access to any buffer.
-        setDefault("io.netty.leakDetection.level", "disabled");
-        // With a small heap, Netty would allocate and clear new memory for every read above 16 KiB. Its pools grow with
-        // the number of cores.
-        if (Runtime.getRuntime().maxMemory() / Runtime.getRuntime().availableProcessors() >= POOLING_BYTES_PER_CORE) {
-            setDefault("io.netty.allocator.lowMemory", "false");
-        }
+        System.setProperty(
+                "io.netty.leakDetection.level", System.getProperty("io.netty.leakDetection.level", "disabled"));
         int status = new Main(System.out, System.err, System.getenv()).run(arguments);
         if (status != OK) {
             System.exit(status);
         }
-    }
-
-    private static void setDefault(String property, String value) {
-        System.getProperties().putIfAbsent(property, value);
     }
 
     int run(String... arguments) throws InterruptedException {
