@@ -63,7 +63,7 @@ final class RehearsalClient implements AutoCloseable {
                 .topicId();
     }
 
-    /// Asks until the answer has no error: a new topic or coordinator needs a moment.
+    /// Asks until the answer has no error: a new topic needs a moment.
     static <R> R retry(Supplier<R> question, ToIntFunction<R> errorCode) {
         for (int waitedMs = 0; ; waitedMs += RETRY_MS) {
             R answer = question.get();

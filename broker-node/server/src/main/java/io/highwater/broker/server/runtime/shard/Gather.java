@@ -28,8 +28,7 @@ public final class Gather {
     }
 
     /// As [#gather], but a shard serves its sockets between the parts when they take long. So the parts of a later
-    /// request
-    /// may overtake them.
+    /// request may overtake them.
     public static <P, T> CompletionStage<List<T>> gatherInTurns(
             Shard home, List<P> parts, Function<P, Shard> owner, Function<P, CompletionStage<T>> work) {
         return new Gathering<>(home, parts, work, parts.size() > 1).start(owner);
