@@ -19,8 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /// A cluster with many partitions and connections: a producer that writes to all partitions, then readers of the tail,
-/// alone and while another consumer reads old records from the disk. One cluster has all its rounds before the other
-/// starts, because even an idle one of this size would disturb it.
+/// alone and while another consumer reads old records from the disk. Each turn has a new cluster and a
+/// warm-up, because even an idle cluster of this size would disturb the other.
 ///
 /// Usage: `Large ROUNDS PARTITIONS CONNECTIONS MEGABYTES`
 public final class Large {
@@ -30,13 +30,11 @@ public final class Large {
     /// An ApiVersions request of version 0 with its size.
     private static final byte[] HELLO = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1};
 
-    private final int rounds;
     private final List<String> topics;
     private final int connections;
     private final int megabytes;
 
     private Large(int[] arguments) {
-        this.rounds = arguments[0];
         this.topics = IntStream.range(0, Math.ceilDiv(arguments[1], PARTITIONS_PER_TOPIC))
                 .mapToObj(number -> "large-" + number)
                 .toList();
@@ -46,7 +44,7 @@ public final class Large {
 
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         Turns.take(
-                1,
+                Integer.parseInt(arguments[0]),
                 new Large(Arrays.stream(arguments).mapToInt(Integer::parseInt).toArray())::measure);
     }
 
@@ -58,9 +56,8 @@ public final class Large {
             while (sockets.size() < connections) {
                 sockets.add(connect(addresses[sockets.size() % addresses.length]));
             }
-            for (int round = 0; round <= rounds; round++) {
-                round(turn.inRound(round));
-            }
+            Flood.measure(turn.inRound(0), topics, megabytes);
+            round(turn);
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
@@ -92,7 +89,7 @@ public final class Large {
         SteadyRate.measure(turn, "", topics.getFirst(), STEADY_SECONDS);
         try (var consumer = atTheBeginning(turn)) {
             var behind = CompletableFuture.supplyAsync(
-                    () -> read(consumer, (turn.round() + 1L) * megabytes * 1_000_000),
+                    () -> read(consumer, 2L * megabytes * 1_000_000),
                     task -> Thread.ofPlatform().daemon().start(task));
             SteadyRate.measure(turn, "catch-up: ", topics.getFirst(), STEADY_SECONDS);
             turn.add("catch-up MB/s", behind.get());

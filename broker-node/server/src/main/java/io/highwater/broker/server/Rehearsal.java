@@ -8,12 +8,20 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// The life of a node in a few seconds: it starts with nothing and again on what is there by then, and it works in a
 /// cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) makes later starts quicker.
 final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);
+
+    /// Enough that the second compiler sees the path of a request. A JVM that knows this compiles it after some hundred
+    /// requests, and without profiling it first.
+    private static final int ROUNDS = 3_000;
+
+    /// A slow disk or machine plays fewer rounds.
+    private static final long TRAFFIC_NS = TimeUnit.SECONDS.toNanos(4);
 
     private Rehearsal() {}
 
@@ -27,9 +35,17 @@ final class Rehearsal {
                     RehearsedStart.run(client);
                 }
             }
+            onTheDisk(folder);
             inCluster(folder);
         } finally {
             delete(folder);
+        }
+    }
+
+    private static void onTheDisk(Path folder) {
+        try (var broker = start(folder.resolve("durable"), Map.of());
+                var client = new RehearsalClient(broker)) {
+            play(new RehearsedTraffic(client, List.of(1)));
         }
     }
 
@@ -48,7 +64,14 @@ final class Rehearsal {
                                 "controller.quorum.voters",
                                 "1@" + leader.bootstrapServers()));
                 var client = new RehearsalClient(leader)) {
-            RehearsedTraffic.run(client, CLUSTER);
+            play(new RehearsedTraffic(client, CLUSTER));
+        }
+    }
+
+    private static void play(RehearsedTraffic traffic) {
+        long beginNs = System.nanoTime();
+        for (int round = 0; round < ROUNDS && System.nanoTime() - beginNs < TRAFFIC_NS; round++) {
+            traffic.play(round);
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -189,6 +190,23 @@ class HostileClientsIT {
         assertThat(produce("damaged", damaged).errorCode()).isEqualTo(ErrorCode.CORRUPT_MESSAGE.code());
 
         assertThat(produce("damaged", batch(0, 0)).baseOffset()).isZero();
+    }
+
+    @Test
+    void aProducerWithoutAcknowledgementsThatClosesAtOnceLosesNothing() throws IOException {
+        createTopic("hasty");
+        produce("hasty", batch(-1, 0));
+        ByteBuf requests = Unpooled.buffer();
+        for (int number = 0; number < 1_000; number++) {
+            requests.writeBytes(
+                    RawClient.frame(ApiKey.PRODUCE, PRODUCE_VERSION, number, request("hasty", batch(-1, 0), 0)));
+        }
+
+        try (var client = new RawClient(broker.port())) {
+            client.write(requests);
+        }
+
+        assertThat(broker.read(new TopicPartition("hasty", 0), 1_001)).hasSize(1_001);
     }
 
     @Test
@@ -367,19 +385,23 @@ class HostileClientsIT {
 
     private static ProduceResponse.PartitionProduceResponse produce(String topic, ByteBuf batch, int acks)
             throws IOException {
-        var request = new ProduceRequest().acks((short) acks).timeoutMs(10_000);
-        var data = new ProduceRequest.TopicProduceData().name(topic);
-        data.partitionData()
-                .add(new ProduceRequest.PartitionProduceData().index(0).records(new BufferRecords(batch)));
-        request.topicData().add(data);
         try (var client = new RawClient(broker.port())) {
-            client.send(ApiKey.PRODUCE, PRODUCE_VERSION, 1, request);
+            client.send(ApiKey.PRODUCE, PRODUCE_VERSION, 1, request(topic, batch, acks));
             return ProduceResponse.read(client.receive(1, (short) 1), PRODUCE_VERSION)
                     .responses()
                     .getFirst()
                     .partitionResponses()
                     .getFirst();
         }
+    }
+
+    private static ProduceRequest request(String topic, ByteBuf batch, int acks) {
+        var request = new ProduceRequest().acks((short) acks).timeoutMs(10_000);
+        var data = new ProduceRequest.TopicProduceData().name(topic);
+        data.partitionData()
+                .add(new ProduceRequest.PartitionProduceData().index(0).records(new BufferRecords(batch)));
+        request.topicData().add(data);
+        return request;
     }
 
     private static ByteBuf batch(long producerId, int sequence) {

@@ -46,6 +46,7 @@ final class RunningBroker implements AutoCloseable {
                 "listeners", "PLAINTEXT://127.0.0.1:0",
                 "log.dirs", directory.toString(),
                 "highwater.http.port", "0",
+                "highwater.shards", "2",
                 "offsets.topic.num.partitions", "3"));
         properties.putAll(overrides);
         return Broker.start(BrokerConfig.of(properties), disk);

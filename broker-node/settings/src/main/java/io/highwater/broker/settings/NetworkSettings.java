@@ -29,7 +29,8 @@ interface NetworkSettings {
     Setting<Integer> SHARDS = CONNECTIONS
             .integer("highwater.shards", 0)
             .between(0, 1024)
-            .is("Threads that serve requests; 0 is one for each core. Voters on loopback share the cores.");
+            .is("Threads that serve requests; 0 is one for each core, or one fewer with flush.mode=group-commit."
+                    + " Voters on loopback share the cores.");
     Setting<Integer> LISTEN_BACKLOG = CONNECTIONS
             .integer("socket.listen.backlog.size", 50)
             .atLeast(1)

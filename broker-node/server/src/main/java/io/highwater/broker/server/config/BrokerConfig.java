@@ -258,9 +258,9 @@ public final class BrokerConfig {
         long nodesHere = voters.stream()
                 .filter(voter -> voter.host().matches("localhost|127(\\.\\d+){3}|\\[?::1]?"))
                 .count();
-        return asked > 0
-                ? asked
-                : (int) Math.max(1, Runtime.getRuntime().availableProcessors() / Math.max(1, nodesHere));
+        // Flushes take about as much processor time as the appends that they follow.
+        int cores = Runtime.getRuntime().availableProcessors() - (groupCommit() ? 1 : 0);
+        return asked > 0 ? asked : (int) Math.max(1, cores / Math.max(1, nodesHere));
     }
 
     /// Whether an acknowledgement waits for an fsync.

@@ -42,7 +42,8 @@ public final class MBeans implements AutoCloseable {
     /// @param startNs when the node began to count
     public static MBeans show(MetricRegistry registry, long startNs) {
         var beans = new MBeans(registry, startNs);
-        Thread.startVirtualThread(beans::watch);
+        // A virtual thread would wake two others for each look, which shows on an idle node.
+        Thread.ofPlatform().daemon().name("mbeans").start(beans::watch);
         return beans;
     }
 

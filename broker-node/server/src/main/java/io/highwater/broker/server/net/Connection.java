@@ -11,7 +11,9 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletionException;
@@ -33,6 +35,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long ROOM_RETRY_MS = 50;
 
+    /// One read may hold thousands of small requests. After so many, the other connections have their turn.
+    private static final int REQUESTS_PER_TURN = 16;
+
+    /// How long requests are still served after the client has closed its side. A producer with acks=0 waits for
+    /// nothing before it closes.
+    private static final long DRAIN_MS = 5_000;
+
     private final ClientConnection client;
     private final Dispatcher dispatcher;
     private final ConnectionSettings settings;
@@ -44,6 +53,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean serving;
     private boolean hasUnflushedSlice;
     private boolean servesSoon;
+    private boolean givesWay;
+    private boolean hasInputEnded;
     private boolean closed;
     private long lastActiveMs;
     private Shard.@Nullable Timer idleTimer;
@@ -95,6 +106,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         isEncrypted = context.pipeline().get(FileCopier.class) != null;
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         lastActiveMs = client.shard().monotonicMs();
         watchIdleness(context, settings.maxIdleMs());
     }
@@ -116,6 +128,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (!serving) {
             serve(context);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            hasInputEnded = true;
+            serve(context);
+            if (!closed) {
+                client.shard().schedule(DRAIN_MS, () -> close(context));
+            }
         }
     }
 
@@ -153,8 +176,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         serving = true;
         boolean mayRead = false;
         try {
-            while (!closed && mayServe(context) && hasFrame()) {
-                serveOne(context, frames.next());
+            for (int served = 0; !closed && mayServe(context) && hasFrame(); served++) {
+                if (served < REQUESTS_PER_TURN) {
+                    serveOne(context, frames.next());
+                } else {
+                    giveWay(context);
+                }
             }
             mayRead = !closed && mayServe(context) && hasRoom(context);
         } catch (FrameViolationException | RefusedRequestException e) {
@@ -162,11 +189,23 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } finally {
             serving = false;
         }
+        if (hasInputEnded && !frames.hasNext()) {
+            close(context);
+        }
         if (!closed) {
             context.channel().config().setAutoRead(mayRead);
             // Last, because a client that has taken its answers is served and read again from in here.
             flush(context);
         }
+    }
+
+    private void giveWay(ChannelHandlerContext context) {
+        givesWay = true;
+        // A timer, because a task would run before the sockets are looked at.
+        client.shard().schedule(0, () -> {
+            givesWay = false;
+            serve(context);
+        });
     }
 
     /// A header, a slice of a file and what follows it are three system calls. Corked, they leave as one segment and
@@ -222,6 +261,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private boolean mayServe(ChannelHandlerContext context) {
         return muteTimer == null
+                && !givesWay
                 && inOrder.size() < (dispatcher.loginFrameBytes().isPresent() ? 1 : settings.maxRequestsInFlight())
                 && context.channel().isWritable();
     }

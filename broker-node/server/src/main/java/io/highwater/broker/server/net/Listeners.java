@@ -12,6 +12,7 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.sasl.Mechanisms;
 import io.highwater.broker.settings.Settings;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -40,6 +41,9 @@ public final class Listeners implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
     /// Above the high mark a connection is not read until its client has taken what is below the low mark.
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
+
+    /// At most a megabyte, in the buffers of [RecyclingAllocator].
+    private static final int READS_PER_TURN = 4;
 
     private final BrokerConfig config;
     private final EventLoops loops;
@@ -130,6 +134,10 @@ public final class Listeners implements AutoCloseable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_BACKLOG, config.get(Settings.LISTEN_BACKLOG))
+                .childOption(ChannelOption.ALLOCATOR, RecyclingAllocator.SHARED)
+                .childOption(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)

@@ -88,7 +88,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.shard = shard;
         this.clientId = clientId;
 
-        this.frames = new FrameCutter(maxAnswerBytes, ByteBufAllocator.DEFAULT);
+        this.frames = new FrameCutter(maxAnswerBytes, RecyclingAllocator.SHARED);
         this.onEnd = onEnd;
         this.alarm = new Alarm(shard, this::checkDeadlines);
     }

@@ -10,7 +10,6 @@ import io.highwater.broker.server.runtime.shard.EventLoopShard;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -47,10 +46,6 @@ public final class PeerConnections implements Peers, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
     private static final long COMPLAINT_MS = 10_000;
-    private static final int MIN_READ_BYTES = 2 * 1024;
-
-    /// Most answers to a follower fit into one read, and go from there to the log without a copy.
-    private static final int MAX_READ_BYTES = 256 * 1024;
 
     private final EventLoops loops;
     private final Function<Peer.Role, Credentials> credentials;
@@ -206,9 +201,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
                     .channel(loops.isNativeTransport() ? EpollSocketChannel.class : NioSocketChannel.class)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, true)
-                    .option(
-                            ChannelOption.RECVBUF_ALLOCATOR,
-                            new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES))
+                    .option(ChannelOption.ALLOCATOR, RecyclingAllocator.SHARED)
                     .handler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel opened) {

@@ -82,6 +82,27 @@ class ConnectionTest {
     }
 
     @Test
+    void aFloodOfRequestsIsServedInTurnsAndNotReadMeanwhile() {
+        var flooded = channel((_, _) -> CompletableFuture.completedFuture(new Reply(List.of(answer(1)))));
+        ByteBuf requests = Unpooled.buffer();
+        for (int number = 0; number < 1_000; number++) {
+            requests.writeInt(8).writeLong(0);
+        }
+
+        flooded.writeInbound(requests);
+
+        assertThat(flooded.outboundMessages()).hasSize(16);
+        assertThat(flooded.config().isAutoRead()).isFalse();
+
+        for (int turn = 0; turn < 1_000 / 16; turn++) {
+            shard.pass(0);
+        }
+
+        assertThat(flooded.outboundMessages()).hasSize(1_000);
+        assertThat(flooded.config().isAutoRead()).isTrue();
+    }
+
+    @Test
     void aReplyThatStandsBehindAFailedRequestIsGivenBack() {
         request();
         request();

@@ -34,10 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class FetchOperation implements FetchWaiter {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
-    /// Waits from this length on end at a multiple of [#TICK_MS], so that one wake-up answers many idle consumers.
-    private static final long LONG_WAIT_MS = 500;
-
-    private static final long TICK_MS = 32;
 
     /// Older consumers know nothing of reading from a follower (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
@@ -105,8 +101,10 @@ final class FetchOperation implements FetchWaiter {
         this.committedOnly = request.isolationLevel() == READ_COMMITTED;
         this.isFollower = request.replicaId() >= 0;
         this.leaderOnly = call.version() < FIRST_FROM_FOLLOWERS;
-        long askedMs = call.shard().monotonicMs() + request.maxWaitMs();
-        this.deadlineMs = request.maxWaitMs() < LONG_WAIT_MS ? askedMs : Math.ceilDiv(askedMs, TICK_MS) * TICK_MS;
+        this.deadlineMs = Beat.deadlineMs(
+                call.shard().monotonicMs(),
+                request.maxWaitMs(),
+                call.connection().id());
     }
 
     CompletionStage<FetchResponse> start() {

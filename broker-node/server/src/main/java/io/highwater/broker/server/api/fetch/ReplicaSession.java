@@ -344,10 +344,12 @@ final class ReplicaSession {
     private FetchResponse respond(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         var topics = new ArrayList<FetchResponse.FetchableTopicResponse>();
         long bytes = 0;
+        boolean isCut = false;
         for (int index = 0; index < outcomes.size(); index++) {
             Followed entry = looked.get(index);
             ReadOutcome outcome = outcomes.get(index);
             boolean fits = bytes == 0 || bytes + outcome.sizeInBytes() <= fetch.maxBytes;
+            isCut |= !fits || outcome.sizeInBytes() >= entry.target.maxBytes();
             if (entry.isThrottled && fits) {
                 throttle.copied(outcome.sizeInBytes(), shard.monotonicMs());
             }
@@ -365,7 +367,8 @@ final class ReplicaSession {
                 outcome.release();
             }
         }
-        linger.departed(bytes, shard.monotonicMs());
+        // Producers wait for what was left behind, so the next answer must not wait for them.
+        linger.departed(isCut || bytes >= fetch.maxBytes ? 0 : bytes, shard.monotonicMs());
         return new FetchResponse().sessionId(id).responses(topics);
     }
 
