@@ -15,7 +15,9 @@ final class Flood {
     private Flood() {}
 
     /// Each topic gets an equal part.
-    static void measure(Turn turn, List<String> topics, int megabytes)
+    ///
+    /// @param label comes before the name of each figure
+    static void measure(Turn turn, String label, List<String> topics, int megabytes)
             throws IOException, InterruptedException, ExecutionException {
         var records = topics.stream()
                 .map(topic -> new ProducerRecord<byte[], byte[]>(topic, new byte[FullSpeed.RECORD_BYTES]))
@@ -38,8 +40,8 @@ final class Flood {
             if (failure.isDone()) {
                 failure.get();
             }
-            turn.add("throughput MB/s", megabytes * 1e9 / (System.nanoTime() - beginNs));
-            turn.add("cpu s/GB, all nodes", (turn.cpuSeconds() - cpuBefore) * 1_000 / megabytes);
+            turn.add(label + "throughput MB/s", megabytes * 1e9 / (System.nanoTime() - beginNs));
+            turn.add(label + "cpu s/GB, all nodes", (turn.cpuSeconds() - cpuBefore) * 1_000 / megabytes);
         }
     }
 }

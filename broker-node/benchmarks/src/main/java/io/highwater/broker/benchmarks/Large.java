@@ -56,7 +56,7 @@ public final class Large {
             while (sockets.size() < connections) {
                 sockets.add(connect(addresses[sockets.size() % addresses.length]));
             }
-            Flood.measure(turn.inRound(0), topics, megabytes);
+            Flood.measure(turn.inRound(0), "", topics, megabytes);
             round(turn);
         } finally {
             for (Socket socket : sockets) {
@@ -84,7 +84,7 @@ public final class Large {
     }
 
     private void round(Turn turn) throws IOException, InterruptedException, ExecutionException {
-        Flood.measure(turn, topics, megabytes);
+        Flood.measure(turn, "", topics, megabytes);
         PageCache.evictLogsOf(turn.cluster());
         SteadyRate.measure(turn, "", topics.getFirst(), STEADY_SECONDS);
         try (var consumer = atTheBeginning(turn)) {

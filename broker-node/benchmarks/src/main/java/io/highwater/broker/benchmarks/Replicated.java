@@ -49,7 +49,7 @@ public final class Replicated {
         if (turn.cluster().nodes() == 1) {
             turn.add("write and fsync p50 ms", fsyncMs());
         }
-        Flood.measure(turn, List.of(TOPIC), megabytes);
+        Flood.measure(turn, "", List.of(TOPIC), megabytes);
         turn.add("memory MiB, all nodes", turn.residentMebibytes());
     }
 

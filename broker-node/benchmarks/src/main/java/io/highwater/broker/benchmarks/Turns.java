@@ -36,12 +36,12 @@ final class Turns {
             return client;
         }
 
-        /// Of all nodes since they started.
+        /// Of all running nodes since they started.
         double cpuSeconds() throws IOException {
             return sum(ProcessUsage::cpuSeconds);
         }
 
-        /// Of all nodes.
+        /// Of all running nodes.
         double residentMebibytes() throws IOException {
             return sum(ProcessUsage::residentMebibytes);
         }
@@ -49,7 +49,9 @@ final class Turns {
         private double sum(ToDoubleFunction<ProcessUsage> figure) throws IOException {
             double sum = 0;
             for (int node = 1; node <= cluster.nodes(); node++) {
-                sum += figure.applyAsDouble(ProcessUsage.of(cluster.pid(node)));
+                if (ProcessHandle.of(cluster.pid(node)).isPresent()) {
+                    sum += figure.applyAsDouble(ProcessUsage.of(cluster.pid(node)));
+                }
             }
             return sum;
         }

@@ -9,19 +9,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
-/// The life of a node in a few seconds: it starts with nothing and again on what is there by then, and it works in a
-/// cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) makes later starts quicker.
+/// The life of a node in a few seconds: it starts with nothing and again on what is there by then, and it works alone
+/// and in a cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) makes later starts and warm-ups
+/// quicker.
 final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);
 
     /// Enough that the second compiler sees the path of a request. A JVM that knows this compiles it after some hundred
     /// requests, and without profiling it first.
-    private static final int ROUNDS = 3_000;
+    private static final int ROUNDS = 2_500;
 
     /// A slow disk or machine plays fewer rounds.
-    private static final long TRAFFIC_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long TRAFFIC_NS = TimeUnit.SECONDS.toNanos(6);
 
     private Rehearsal() {}
 
@@ -45,7 +47,12 @@ final class Rehearsal {
     private static void onTheDisk(Path folder) {
         try (var broker = start(folder.resolve("durable"), Map.of());
                 var client = new RehearsalClient(broker)) {
-            play(new RehearsedTraffic(client, List.of(1)));
+            var traffic = new RehearsedTraffic(client, List.of(1));
+            var group = new RehearsedGroup(client, traffic.topic());
+            repeat(round -> {
+                traffic.play(round);
+                group.play(round);
+            });
         }
     }
 
@@ -64,14 +71,14 @@ final class Rehearsal {
                                 "controller.quorum.voters",
                                 "1@" + leader.bootstrapServers()));
                 var client = new RehearsalClient(leader)) {
-            play(new RehearsedTraffic(client, CLUSTER));
+            repeat(new RehearsedTraffic(client, CLUSTER)::play);
         }
     }
 
-    private static void play(RehearsedTraffic traffic) {
+    private static void repeat(IntConsumer play) {
         long beginNs = System.nanoTime();
         for (int round = 0; round < ROUNDS && System.nanoTime() - beginNs < TRAFFIC_NS; round++) {
-            traffic.play(round);
+            play.accept(round);
         }
     }
 

@@ -51,6 +51,10 @@ final class RehearsedTraffic {
                         .toList()));
     }
 
+    Uuid topic() {
+        return topic;
+    }
+
     void play(int round) {
         CompletableFuture<FetchResponse> read = fetch(500);
         ProduceRequest single = produce(1, 1);

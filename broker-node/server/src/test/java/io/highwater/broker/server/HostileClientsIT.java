@@ -230,7 +230,7 @@ class HostileClientsIT {
                 .producer(4712, (short) 0, 0)
                 .transactional()
                 .append(System.currentTimeMillis(), null, "value".getBytes(StandardCharsets.UTF_8))
-                .build(UnpooledByteBufAllocator.DEFAULT);
+                .build(new UnpooledByteBufAllocator(false));
 
         assertThat(produce("transactional", batch).errorCode())
                 .isEqualTo(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code());
@@ -410,6 +410,6 @@ class HostileClientsIT {
             builder.producer(producerId, (short) 0, sequence);
         }
         return builder.append(System.currentTimeMillis(), null, "value".getBytes(StandardCharsets.UTF_8))
-                .build(UnpooledByteBufAllocator.DEFAULT);
+                .build(new UnpooledByteBufAllocator(false));
     }
 }

@@ -51,6 +51,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Runnable onClose;
     private boolean isEncrypted;
     private boolean serving;
+    private boolean hasUnflushedReply;
     private boolean hasUnflushedSlice;
     private boolean servesSoon;
     private boolean givesWay;
@@ -211,6 +212,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// A header, a slice of a file and what follows it are three system calls. Corked, they leave as one segment and
     /// wake the reader once.
     private void flush(ChannelHandlerContext context) {
+        if (!hasUnflushedReply) {
+            // With TLS, even an empty flush takes a buffer and calls the engine.
+            return;
+        }
+        hasUnflushedReply = false;
         boolean corks = hasUnflushedSlice && context.channel().config().setOption(EpollChannelOption.TCP_CORK, true);
         hasUnflushedSlice = false;
         context.flush();
@@ -331,6 +337,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(ChannelHandlerContext context, Reply reply) {
+        hasUnflushedReply = true;
         for (Object part : reply.parts()) {
             switch (part) {
                 case ByteBuf buffer -> {

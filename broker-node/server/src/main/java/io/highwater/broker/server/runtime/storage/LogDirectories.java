@@ -267,7 +267,10 @@ public final class LogDirectories implements AutoCloseable {
 
     /// The ids of the directories that are cordoned, for the controller.
     public List<Uuid> cordonedIds() {
-        return ids(online().stream().filter(directory -> isCordoned(directory.path())));
+        // Each heartbeat asks.
+        return cordoned.get().isEmpty()
+                ? List.of()
+                : ids(online().stream().filter(directory -> isCordoned(directory.path())));
     }
 
     /// The id of the directory that the metadata log lies in.
