@@ -337,7 +337,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void write(ChannelHandlerContext context, Reply reply) {
-        hasUnflushedReply = true;
         for (Object part : reply.parts()) {
             switch (part) {
                 case ByteBuf buffer -> {
@@ -361,6 +360,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 default -> throw new IllegalStateException("cannot send a " + part.getClass());
             }
         }
+        // Last, because a part that passes the water mark causes a flush in between.
+        hasUnflushedReply = true;
     }
 
     /// The answer is on its way; what the client sends from now on waits. Several throttled answers do not add

@@ -82,6 +82,16 @@ class ConnectionTest {
     }
 
     @Test
+    void aLateReplyAboveTheWaterMarkGoesOutWhole() {
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1, 2));
+        request();
+
+        replies.getFirst().complete(new Reply(List.of(answer(1), answer(2))));
+
+        assertThat(channel.outboundMessages()).hasSize(2);
+    }
+
+    @Test
     void aFloodOfRequestsIsServedInTurnsAndNotReadMeanwhile() {
         var flooded = channel((_, _) -> CompletableFuture.completedFuture(new Reply(List.of(answer(1)))));
         ByteBuf requests = Unpooled.buffer();
