@@ -14,7 +14,7 @@ import io.highwater.broker.protocol.message.SyncGroupRequest;
 import io.highwater.broker.protocol.message.SyncGroupResponse;
 import java.util.List;
 
-/// What the member of a group sends all day, even without records: heartbeats and commits.
+/// What the member of a group sends all day, even without records: heartbeats and commits, new and repeated.
 final class RehearsedGroup {
     private static final String GROUP = "rehearsal";
 
@@ -64,7 +64,7 @@ final class RehearsedGroup {
                 .topics(List.of(new OffsetCommitRequest.OffsetCommitRequestTopic()
                         .topicId(topic)
                         .partitions(List.of(
-                                new OffsetCommitRequest.OffsetCommitRequestPartition().committedOffset(round)))));
+                                new OffsetCommitRequest.OffsetCommitRequestPartition().committedOffset(round / 2)))));
         RehearsalClient.retry(
                 () -> client.ask(ApiKey.OFFSET_COMMIT, 10, commit, OffsetCommitResponse::read),
                 answer -> answer.topics().getFirst().partitions().getFirst().errorCode());

@@ -24,6 +24,18 @@ record CommittedOffset(
                 value.topicId());
     }
 
+    /// Whether this says the same as a commit of less than `withinMs` before.
+    boolean repeats(CommittedOffset earlier, long withinMs) {
+        var sinceMs = commitTimestampMs - earlier.commitTimestampMs;
+        return sinceMs >= 0
+                && sinceMs < withinMs
+                && offset == earlier.offset
+                && leaderEpoch == earlier.leaderEpoch
+                && metadata.equals(earlier.metadata)
+                && expireTimestampMs == earlier.expireTimestampMs
+                && topicId.equals(earlier.topicId);
+    }
+
     /// True when the offset is not needed any more.
     ///
     /// @param baseMs when its retention time began to run

@@ -24,6 +24,10 @@ final class OffsetCommits {
 
     private static final long NO_EXPIRY = -1;
 
+    /// An idle consumer commits the same offsets every few seconds. They are written again after this time, because
+    /// lag monitors that read the log take the commits for a sign of life.
+    private static final long REPEAT_MS = 60_000;
+
     private final GroupSettings settings;
     private final Groups groups;
     private final Rebalance rebalance;
@@ -110,11 +114,25 @@ final class OffsetCommits {
             }
             response.topics().add(result);
         }
-        if (accepted.isEmpty()) {
+        if (accepted.isEmpty() || (producer.equals(ProducerIdAndEpoch.NONE) && changeNothing(group, accepted))) {
             outbox.reply(context.token(), response);
         } else {
             store(group, accepted, producer, request, response, context);
         }
+    }
+
+    private boolean changeNothing(Group group, List<Commit> commits) {
+        if (!(group.state() instanceof Stable)) {
+            return false;
+        }
+        // The time of a commit may decide when its offset expires.
+        var withinMs = Math.min(REPEAT_MS, settings.offsetsRetentionMs() / 10);
+        for (var commit : commits) {
+            if (!group.offsets().holds(commit.partition(), commit.offset(), withinMs)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean isTooLong(OffsetCommitRequestPartition partition) {

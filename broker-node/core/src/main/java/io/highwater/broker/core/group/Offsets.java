@@ -88,6 +88,12 @@ final class Offsets {
         return commitsInFlight.containsKey(id) || pending.containsKey(id);
     }
 
+    /// Whether `offset` repeats a commit of less than `withinMs` before, and no other is about to replace that.
+    boolean holds(TopicPartition id, CommittedOffset offset, long withinMs) {
+        var known = find(id.topic(), id.partition());
+        return known.isPresent() && offset.repeats(known.get(), withinMs) && !isUnstable(id.topic(), id.partition());
+    }
+
     boolean hasCommitsInFlight() {
         return !commitsInFlight.isEmpty() || !pending.isEmpty();
     }

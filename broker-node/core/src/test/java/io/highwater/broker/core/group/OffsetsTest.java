@@ -49,6 +49,34 @@ class OffsetsTest {
     }
 
     @Test
+    void aMemberThatRepeatsItsCommitIsAnsweredWithoutAWriteForAMinute() {
+        var member = host.stableGroup(1).getFirst();
+        var same = commitRequest(member, 1, "events", 0, 42);
+        host.commitNow(same, 9);
+        host.appendsComplete = false;
+
+        for (var second = 0; second < 60; second += 5) {
+            assertThat(host.commitNow(same, 9)).isEqualTo(ErrorCode.NONE);
+            host.pass(5_000);
+        }
+
+        assertThat(host.isAnswered(host.commit(same, 9))).isFalse();
+    }
+
+    @Test
+    void aRepeatedCommitIsWrittenWhenAnotherIsOnItsWay() {
+        var member = host.stableGroup(1).getFirst();
+        host.commitNow(commitRequest(member, 1, "events", 0, 42), 9);
+        host.appendsComplete = false;
+
+        host.commit(commitRequest(member, 1, "events", 0, 43), 9);
+        host.commit(commitRequest(member, 1, "events", 0, 42), 9);
+        host.completeAppends();
+
+        assertThat(host.committed("events", 0)).isEqualTo(42);
+    }
+
+    @Test
     void failedCommitChangesNothing() {
         host.commitSimple("events", 0, 41);
         host.appendsComplete = false;
