@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -23,9 +24,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -117,6 +120,31 @@ class SecuredClusterIT {
                         List.of(new AlterConfigOp(new ConfigEntry(STORE, file), AlterConfigOp.OpType.SET))))
                 .all()
                 .get();
+    }
+
+    @Test
+    void aProducerWithoutAcknowledgementsThatClosesAtOnceLosesNothing() throws Exception {
+        var partition = new TopicPartition("hasty", 0);
+        admin.createTopics(List.of(new NewTopic("hasty", 1, (short) 1))).all().get();
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> endOf(partition) == 0);
+        var settings = new HashMap<>(as("admin"));
+        settings.putAll(Map.of("acks", "0", "batch.size", 0, "linger.ms", 0));
+
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            for (int number = 0; number < 1_000; number++) {
+                var _ = producer.send(new ProducerRecord<>("hasty", "value"));
+            }
+        }
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(endOf(partition)).isEqualTo(1_000));
+    }
+
+    private static long endOf(TopicPartition partition) throws Exception {
+        return admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.highwater.broker.server.net;
 
-import io.highwater.broker.log.segment.FileRecords;
-import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.RefusedRequestException;
@@ -12,13 +10,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,24 +45,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameCutter frames;
     private final ArrayDeque<Exchange> inOrder = new ArrayDeque<>();
     private final Runnable onClose;
-    private boolean isEncrypted;
+    private final ReplyWriter replies;
+    private final RequestRoom room;
+    /// The client has exceeded a quota.
+    private final Pause throttled;
+    /// The other connections have their turn.
+    private final Pause givingWay;
+
+    private final Pause awaitingRoom;
     private boolean serving;
-    private boolean hasUnflushedReply;
-    private boolean hasUnflushedSlice;
     private boolean servesSoon;
-    private boolean givesWay;
     private boolean hasInputEnded;
     private boolean closed;
     private long lastActiveMs;
     private Shard.@Nullable Timer idleTimer;
-    /// While it is set the client is not listened to, because it exceeded a quota.
-    private Shard.@Nullable Timer muteTimer;
-
-    private long mutedUntilNs;
-    /// Room for the large request that is being read.
-    private RequestMemory.@Nullable Claim claim;
-    /// While it is set, a large request waits for room.
-    private Shard.@Nullable Timer roomTimer;
 
     Connection(
             ClientConnection client,
@@ -81,6 +73,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.metrics = metrics;
         this.frames = frames;
         this.onClose = onClose;
+        this.replies = new ReplyWriter(metrics);
+        this.room = new RequestRoom(settings.memory(), client.shard());
+        this.throttled = new Pause(client.shard());
+        this.givingWay = new Pause(client.shard());
+        this.awaitingRoom = new Pause(client.shard());
     }
 
     /// A request and, sooner or later, its reply.
@@ -106,7 +103,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        isEncrypted = context.pipeline().get(FileCopier.class) != null;
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         lastActiveMs = client.shard().monotonicMs();
         watchIdleness(context, settings.maxIdleMs());
@@ -152,12 +148,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (idleTimer != null) {
             idleTimer.cancel();
         }
-        if (muteTimer != null) {
-            muteTimer.cancel();
-        }
-        if (roomTimer != null) {
-            roomTimer.cancel();
-        }
+        throttled.cancel();
+        awaitingRoom.cancel();
         onClose.run();
     }
 
@@ -174,6 +166,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void serve(ChannelHandlerContext context) {
+        if (closed) {
+            return;
+        }
         serving = true;
         boolean mayRead = false;
         try {
@@ -181,7 +176,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 if (served < REQUESTS_PER_TURN) {
                     serveOne(context, frames.next());
                 } else {
-                    giveWay(context);
+                    givingWay.take(0, () -> serve(context));
                 }
             }
             mayRead = !closed && mayServe(context) && hasRoom(context);
@@ -196,32 +191,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!closed) {
             context.channel().config().setAutoRead(mayRead);
             // Last, because a client that has taken its answers is served and read again from in here.
-            flush(context);
-        }
-    }
-
-    private void giveWay(ChannelHandlerContext context) {
-        givesWay = true;
-        // A timer, because a task would run before the sockets are looked at.
-        client.shard().schedule(0, () -> {
-            givesWay = false;
-            serve(context);
-        });
-    }
-
-    /// A header, a slice of a file and what follows it are three system calls. Corked, they leave as one segment and
-    /// wake the reader once.
-    private void flush(ChannelHandlerContext context) {
-        if (!hasUnflushedReply) {
-            // With TLS, even an empty flush takes a buffer and calls the engine.
-            return;
-        }
-        hasUnflushedReply = false;
-        boolean corks = hasUnflushedSlice && context.channel().config().setOption(EpollChannelOption.TCP_CORK, true);
-        hasUnflushedSlice = false;
-        context.flush();
-        if (corks && context.channel().isActive()) {
-            context.channel().config().setOption(EpollChannelOption.TCP_CORK, false);
+            replies.flush(context);
         }
     }
 
@@ -232,31 +202,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Whether the rest of the current request may be read. If not, the connection asks again soon.
     private boolean hasRoom(ChannelHandlerContext context) throws FrameViolationException {
-        int bytes = frames.awaitedBytes();
-        if (bytes <= RequestMemory.SMALL_BYTES) {
-            return true;
+        boolean isAdmitted = room.admits(frames, () -> cutOff(context));
+        if (!isAdmitted && !awaitingRoom.isOn()) {
+            awaitingRoom.take(ROOM_RETRY_MS, () -> serve(context));
         }
-        if (claim == null) {
-            claim = settings.memory()
-                    .claim(
-                            bytes,
-                            client.shard().monotonicMs(),
-                            () -> client.shard().execute(() -> cutOff(context)))
-                    .orElse(null);
-        }
-        if (claim != null) {
-            claim.received(frames.pendingBytes());
-            return true;
-        }
-        if (roomTimer == null) {
-            roomTimer = client.shard().schedule(ROOM_RETRY_MS, () -> {
-                roomTimer = null;
-                if (!closed) {
-                    serve(context);
-                }
-            });
-        }
-        return false;
+        return isAdmitted;
     }
 
     private void cutOff(ChannelHandlerContext context) {
@@ -266,18 +216,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean mayServe(ChannelHandlerContext context) {
-        return muteTimer == null
-                && !givesWay
+        return !throttled.isOn()
+                && !givingWay.isOn()
                 && inOrder.size() < (dispatcher.loginFrameBytes().isPresent() ? 1 : settings.maxRequestsInFlight())
                 && context.channel().isWritable();
     }
 
     private void serveOne(ChannelHandlerContext context, ByteBuf frame) {
-        var exchange = new Exchange(frame, claim);
-        if (claim != null) {
-            claim.finish();
-            claim = null;
-        }
+        var exchange = new Exchange(frame, room.finish());
         CompletionStage<Reply> reply;
         try {
             reply = dispatcher.dispatch(client, frame);
@@ -321,8 +267,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
         Reply reply = nextReply();
         while (reply != null) {
             inOrder.removeFirst();
-            write(context, reply);
-            mute(context, reply.throttleMs());
+            replies.write(context, reply);
+            if (reply.throttleMs() > 0) {
+                throttled.take(reply.throttleMs(), () -> {
+                    lastActiveMs = client.shard().monotonicMs();
+                    serve(context);
+                });
+            }
             if (reply.isLast()) {
                 close(context);
             }
@@ -334,54 +285,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable Reply nextReply() {
         Exchange head = inOrder.peekFirst();
         return head == null ? null : head.reply;
-    }
-
-    private void write(ChannelHandlerContext context, Reply reply) {
-        for (Object part : reply.parts()) {
-            switch (part) {
-                case ByteBuf buffer -> {
-                    metrics.sent(buffer.readableBytes());
-                    context.write(buffer, context.voidPromise());
-                }
-                case BufferRecords(ByteBuf records) -> {
-                    metrics.sentByCopy(records.readableBytes());
-                    context.write(records, context.voidPromise());
-                }
-                case FileRecords records
-                when isEncrypted -> {
-                    metrics.sentByCopy(records.sizeInBytes());
-                    context.write(records, context.voidPromise());
-                }
-                case FileRecords records -> {
-                    hasUnflushedSlice = true;
-                    metrics.sentZeroCopy(records.sizeInBytes());
-                    context.write(FileRegions.of(records), context.voidPromise());
-                }
-                default -> throw new IllegalStateException("cannot send a " + part.getClass());
-            }
-        }
-        // Last, because a part that passes the water mark causes a flush in between.
-        hasUnflushedReply = true;
-    }
-
-    /// The answer is on its way; what the client sends from now on waits. Several throttled answers do not add
-    /// up.
-    private void mute(ChannelHandlerContext context, int throttleMs) {
-        long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(throttleMs);
-        if (throttleMs == 0 || (muteTimer != null && untilNs - mutedUntilNs <= 0)) {
-            return;
-        }
-        if (muteTimer != null) {
-            muteTimer.cancel();
-        }
-        mutedUntilNs = untilNs;
-        muteTimer = client.shard().schedule(throttleMs, () -> {
-            muteTimer = null;
-            lastActiveMs = client.shard().monotonicMs();
-            if (!closed) {
-                serve(context);
-            }
-        });
     }
 
     private void giveUp(ChannelHandlerContext context, @Nullable Throwable error) {
@@ -416,10 +319,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// What was read and not worked on, and answers that stand behind one that will never come.
     private void dropWaiting() {
         frames.close();
-        if (claim != null) {
-            claim.release();
-            claim = null;
-        }
+        room.release();
         for (Exchange exchange : inOrder) {
             if (exchange.reply != null) {
                 exchange.reply.release();
@@ -437,7 +337,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (closed || !context.channel().isActive()) {
                 return;
             }
-            if (silentMs >= settings.maxIdleMs() && inOrder.isEmpty() && muteTimer == null) {
+            if (silentMs >= settings.maxIdleMs() && inOrder.isEmpty() && !throttled.isOn()) {
                 LOG.atDebug().addKeyValue("connection", client).log("closed an idle connection");
                 close(context);
             } else {

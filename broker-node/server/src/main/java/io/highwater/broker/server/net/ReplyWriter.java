@@ -1,0 +1,72 @@
+package io.highwater.broker.server.net;
+
+import io.highwater.broker.log.segment.FileRecords;
+import io.highwater.broker.protocol.wire.BufferRecords;
+import io.highwater.broker.server.api.Reply;
+import io.highwater.broker.server.metrics.NetworkMetrics;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.epoll.EpollChannelOption;
+
+/// Hands the replies of one connection to its channel.
+///
+/// Thread-safety: none; owned by the event loop of the channel.
+@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+final class ReplyWriter {
+    private final NetworkMetrics metrics;
+    private boolean hasUnflushedReply;
+    private boolean hasUnflushedSlice;
+
+    ReplyWriter(NetworkMetrics metrics) {
+        this.metrics = metrics;
+    }
+
+    /// Takes over the parts of the reply.
+    void write(ChannelHandlerContext context, Reply reply) {
+        for (Object part : reply.parts()) {
+            context.write(message(context, part), context.voidPromise());
+        }
+        // Last, because a part that passes the water mark causes a flush in between.
+        hasUnflushedReply = true;
+    }
+
+    private Object message(ChannelHandlerContext context, Object part) {
+        return switch (part) {
+            case ByteBuf buffer -> {
+                metrics.sent(buffer.readableBytes());
+                yield buffer;
+            }
+            case BufferRecords(ByteBuf records) -> {
+                metrics.sentByCopy(records.readableBytes());
+                yield records;
+            }
+            case FileRecords records
+            when context.pipeline().get(FileCopier.class) != null -> {
+                metrics.sentByCopy(records.sizeInBytes());
+                yield records;
+            }
+            case FileRecords records -> {
+                hasUnflushedSlice = true;
+                metrics.sentZeroCopy(records.sizeInBytes());
+                yield FileRegions.of(records);
+            }
+            default -> throw new IllegalStateException("cannot send a " + part.getClass());
+        };
+    }
+
+    /// A header, a slice of a file and what follows it are three system calls. Corked, they leave as one segment and
+    /// wake the reader once.
+    void flush(ChannelHandlerContext context) {
+        if (!hasUnflushedReply) {
+            // With TLS, even an empty flush takes a buffer and calls the engine.
+            return;
+        }
+        hasUnflushedReply = false;
+        boolean corks = hasUnflushedSlice && context.channel().config().setOption(EpollChannelOption.TCP_CORK, true);
+        hasUnflushedSlice = false;
+        context.flush();
+        if (corks && context.channel().isActive()) {
+            context.channel().config().setOption(EpollChannelOption.TCP_CORK, false);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.highwater.broker.server.net;
+
+import io.highwater.broker.server.runtime.shard.Shard;
+import org.jspecify.annotations.Nullable;
+
+/// One connection's share of the [RequestMemory], for the large request that is being read.
+///
+/// Thread-safety: none; owned by the shard of the connection.
+final class RequestRoom {
+    private final RequestMemory memory;
+    private final Shard shard;
+    private RequestMemory.@Nullable Claim claim;
+
+    RequestRoom(RequestMemory memory, Shard shard) {
+        this.memory = memory;
+        this.shard = shard;
+    }
+
+    /// Whether the rest of the current request may be read.
+    ///
+    /// @param cutOff runs on the shard when the request has held its room for too long
+    boolean admits(FrameCutter frames, Runnable cutOff) throws FrameViolationException {
+        int bytes = frames.awaitedBytes();
+        if (bytes <= RequestMemory.SMALL_BYTES) {
+            return true;
+        }
+        if (claim == null) {
+            claim = memory.claim(bytes, shard.monotonicMs(), () -> shard.execute(cutOff))
+                    .orElse(null);
+        }
+        if (claim != null) {
+            claim.received(frames.pendingBytes());
+        }
+        return claim != null;
+    }
+
+    /// The request is whole. The caller releases its claim, which a small request does not have.
+    RequestMemory.@Nullable Claim finish() {
+        RequestMemory.Claim finished = claim;
+        claim = null;
+        if (finished != null) {
+            finished.finish();
+        }
+        return finished;
+    }
+
+    /// The request will never be whole.
+    void release() {
+        if (claim != null) {
+            claim.release();
+            claim = null;
+        }
+    }
+}
