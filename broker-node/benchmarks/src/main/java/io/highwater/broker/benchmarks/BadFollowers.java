@@ -5,7 +5,6 @@ import io.highwater.broker.benchmarks.failover.Cluster;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,9 +17,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.RequestHeader;
 
 /// What a bad follower costs the producers and consumers of its partition. A socket takes the place of the third node,
 /// and fetches from the beginning of the log again and again.
@@ -138,11 +135,6 @@ public final class BadFollowers {
                         .setPartitions(List.of(new FetchRequestData.FetchPartition()
                                 .setCurrentLeaderEpoch(leaderEpoch)
                                 .setPartitionMaxBytes(maxBytes)))));
-        ByteBuffer frame = new FetchRequest(data, FETCH_VERSION)
-                .serializeWithHeader(new RequestHeader(ApiKeys.FETCH, FETCH_VERSION, "bad-follower", 0));
-        return ByteBuffer.allocate(Integer.BYTES + frame.remaining())
-                .putInt(frame.remaining())
-                .put(frame)
-                .array();
+        return BareSocket.frame(new FetchRequest(data, FETCH_VERSION));
     }
 }

@@ -46,6 +46,9 @@ public final class Replicated {
         // What the other broker has left in the page cache is not written during this turn.
         new ProcessBuilder("sync").start().waitFor();
         SteadyRate.measure(turn, "", TOPIC, STEADY_SECONDS);
+        if (turn.setup().certificates().isEmpty()) {
+            turn.add("bare socket, acknowledged p50 ms", BareSocket.acknowledgementMs(turn, TOPIC));
+        }
         if (turn.cluster().nodes() == 1) {
             turn.add("write and fsync p50 ms", fsyncMs());
         }
