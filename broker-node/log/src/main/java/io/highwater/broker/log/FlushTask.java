@@ -1,13 +1,13 @@
 package io.highwater.broker.log;
 
 import io.highwater.broker.log.epoch.EpochCheckpoint;
+import io.highwater.broker.log.journal.Tail;
 import io.highwater.broker.log.segment.SegmentFile;
-import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Makes a stretch of a log durable. Prepared on the owner's thread, run once on any other, then handed back to the
 /// owner by [PartitionLog#flushed].
@@ -60,19 +60,28 @@ public final class FlushTask implements Runnable {
                 disk.forceDirectory(directory);
             }
         } finally {
-            files.forEach(SegmentFile::release);
+            release();
         }
     }
 
-    /// A force that fails because the disk is full cannot be repeated: the data may be gone from the page cache. So
-    /// it counts as a fault.
+    /// Present when the task has nothing to do but make a few appends durable. A commit of the tail to its journal
+    /// and [#release] may then take the place of [#run]. To be asked on the owner's thread, before the log changes.
+    public Optional<Tail> tail() {
+        var isPlain = files.size() == 1 && sealedFiles.isEmpty() && epochCheckpoint.length == 0 && !directoryChanged;
+        return isPlain ? Tail.of(files.getFirst().file()) : Optional.empty();
+    }
+
+    /// Lets go of the files of a task that does not [#run].
+    public void release() {
+        files.forEach(SegmentFile::release);
+    }
+
     private void force() {
         try {
             files.forEach(file -> file.file().force());
             sealedFiles.forEach(disk::force);
         } catch (DiskFullException e) {
-            throw new DirectoryFaultException(
-                    "force", directory, DirectoryFaultException.WHOLE_FILE, new IOException(e.getMessage(), e));
+            throw e.asFaultOfForce(directory);
         }
     }
 

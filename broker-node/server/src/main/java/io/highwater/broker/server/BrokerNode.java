@@ -3,6 +3,7 @@ package io.highwater.broker.server;
 import io.highwater.broker.core.controller.ConfigDescriptions;
 import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.api.ApiVersionsHandler;
@@ -155,6 +156,8 @@ public final class BrokerNode implements AutoCloseable {
     static BrokerNode open(BrokerConfig config, World world, MetricRegistry registry, NodeSecurity security) {
         Storage storage = Storage.open(
                 world.disk(),
+                new JournalSettings(
+                        config.get(Settings.JOURNAL_BYTES), world.random().nextLong(), world.background()::inParallel),
                 config.logDirs(),
                 config.metadataLogDir(),
                 config.get(Settings.NODE_ID),

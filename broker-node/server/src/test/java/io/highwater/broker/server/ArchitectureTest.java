@@ -120,6 +120,7 @@ class ArchitectureTest {
                 "store",
                 "index",
                 "segment",
+                "journal",
                 "epoch",
                 "producer",
                 "cleanup",

@@ -21,6 +21,11 @@ interface LogSettings {
             .integer("highwater.background.threads", 2)
             .between(1, 64)
             .is("Threads that recover, open and delete.");
+    Setting<Long> JOURNAL_BYTES = DIRECTORIES
+            .longInteger("highwater.journal.bytes", 33_554_432)
+            .atLeast(0)
+            .is("Size of the journal of each log directory, through which partitions with flush.mode=group-commit"
+                    + " share an fsync; with 0 each has its own.");
     Setting<Long> SCRUB_BYTES_PER_SECOND = DIRECTORIES
             .longInteger("highwater.scrub.bytes.per.second", 2_097_152)
             .atLeast(0)

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogState;
+import io.highwater.broker.log.journal.Journal;
+import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.recovery.ClosedLog;
 import io.highwater.broker.log.store.DirectoryLock;
 import io.highwater.broker.log.store.Disk;
@@ -44,6 +46,7 @@ public final class LogDirectory implements AutoCloseable {
     private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\":\\s*(\\d{1,18})\\b");
 
     private final Disk disk;
+    private final Journal journal;
     private final Path path;
     private final DirectoryLock lock;
     /// Whether no broker has left a lock file.
@@ -59,14 +62,15 @@ public final class LogDirectory implements AutoCloseable {
     private volatile boolean begun;
 
     private LogDirectory(
-            Disk disk,
+            Journal journal,
             Path path,
             DirectoryLock lock,
             boolean isFirst,
             boolean cleanlyShutDown,
             long formerBrokerEpoch,
             ClosedLogs closedLogs) {
-        this.disk = disk;
+        this.disk = journal.disk();
+        this.journal = journal;
         this.path = path;
         this.lock = lock;
         this.isFirst = isFirst;
@@ -79,18 +83,33 @@ public final class LogDirectory implements AutoCloseable {
         this.cleanedOffsets = new OffsetCheckpoint(disk, path.resolve(CLEANED_OFFSETS));
     }
 
-    /// Opens the directory, which is created if it is not there.
+    /// Opens the directory with a journal that takes nothing.
+    public static LogDirectory open(Disk disk, Path path) {
+        return open(disk, path, JournalSettings.OFF);
+    }
+
+    /// Opens the directory, which is created if it is not there, and restores what its journal holds.
     ///
     /// @throws io.highwater.broker.log.store.DirectoryInUseException when another broker has it
-    public static LogDirectory open(Disk disk, Path path) {
+    public static LogDirectory open(Disk disk, Path path, JournalSettings journal) {
         disk.createDirectories(path);
         var isFirst = !disk.exists(path.resolve(LOCK));
         var lock = disk.lock(path.resolve(LOCK));
-        var marker = path.resolve(CLEAN_SHUTDOWN);
-        var clean = disk.exists(marker);
-        var brokerEpoch = clean ? brokerEpoch(disk, marker) : epochOfTheKilled(disk, path);
-        var closedLogs = clean ? ClosedLogs.read(disk, path) : ClosedLogs.NONE;
-        return new LogDirectory(disk, path, lock, isFirst, clean, brokerEpoch, closedLogs);
+        try {
+            var marker = path.resolve(CLEAN_SHUTDOWN);
+            var clean = disk.exists(marker);
+            var brokerEpoch = clean ? brokerEpoch(disk, marker) : epochOfTheKilled(disk, path);
+            var closedLogs = clean ? ClosedLogs.read(disk, path) : ClosedLogs.NONE;
+            if (clean) {
+                // A clean stop leaves no journal, unless it was the stop of a broker that knows none.
+                Journal.discard(disk, path);
+            }
+            return new LogDirectory(
+                    Journal.open(disk, path, journal), path, lock, isFirst, clean, brokerEpoch, closedLogs);
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     /// The logs are about to change: the marker of a clean stop is removed. A start that fails before leaves everything
@@ -344,6 +363,7 @@ public final class LogDirectory implements AutoCloseable {
     /// @param brokerEpoch epoch of the broker's registration, -1 when it has none
     /// @param logs        the state of the logs, so that the next start need not read their files
     public void markCleanShutdown(long brokerEpoch, Collection<ClosedPartition> logs) {
+        journal.drain();
         ClosedLogs.write(disk, path, logs);
         disk.replace(
                 path.resolve(CLEAN_SHUTDOWN),
@@ -383,6 +403,7 @@ public final class LogDirectory implements AutoCloseable {
     /// Releases the lock.
     @Override
     public void close() {
+        journal.close();
         if (isFirst && !begun) {
             disk.delete(path.resolve(LOCK));
         }

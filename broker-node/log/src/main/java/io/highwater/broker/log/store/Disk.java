@@ -8,8 +8,17 @@ import java.util.List;
 /// Nothing is durable before it is forced: the content of a file by [LogFile#force] or [#force], its name by
 /// [#forceDirectory]. Thread-safety: yes, all methods may be called from any thread.
 public interface Disk {
+    /// The unit of [#openDirect].
+    int BLOCK_BYTES = 4096;
+
     /// Opens a file for reading and writing; creates it when it is not there.
     LogFile open(Path file);
+
+    /// Opens a file whose writes pass by the page cache where the file system allows it. Position, length and address
+    /// of each write must be multiples of [#BLOCK_BYTES].
+    default LogFile openDirect(Path file) {
+        return open(file);
+    }
 
     /// Maps the first `size` bytes of a file, which is created or extended with zeros where it is shorter.
     MappedFile map(Path file, long size);
@@ -50,6 +59,11 @@ public interface Disk {
 
     /// Writes a whole small file, not atomically and without forcing it.
     void write(Path file, byte[] content);
+
+    /// How many bytes may still be written to the file system of `directory`.
+    default long usableBytes(Path directory) {
+        return Long.MAX_VALUE;
+    }
 
     /// Names the run of the operating system that holds what was written and not forced. While it stays the same,
     /// nothing of that is gone; empty when it is unknown.

@@ -12,4 +12,9 @@ public final class DiskFullException extends DirectoryFaultException {
     public DiskFullException(String action, Path path, long position, IOException cause) {
         super(action, path, position, cause);
     }
+
+    /// For a force of `path`, which cannot be repeated: the data may be gone from the page cache.
+    public DirectoryFaultException asFaultOfForce(Path path) {
+        return new DirectoryFaultException("force", path, WHOLE_FILE, new IOException(getMessage(), this));
+    }
 }

@@ -12,6 +12,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -37,6 +38,23 @@ public final class SystemDisk implements Disk {
                         file,
                         FileChannel.open(
                                 file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)));
+    }
+
+    @Override
+    public LogFile openDirect(Path file) {
+        try {
+            // The JDK demands multiples of the file system's own block, which is larger on ZFS and NFS.
+            if (BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0) {
+                // By name, because a JDK need not have the option.
+                var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                        .getField("DIRECT")
+                        .get(null);
+                return new SystemLogFile(file, FileChannel.open(file, StandardOpenOption.WRITE, direct));
+            }
+        } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
+            // Not every file system can. Any other fault comes again below.
+        }
+        return open(file);
     }
 
     @Override
@@ -182,6 +200,11 @@ public final class SystemDisk implements Disk {
     @Override
     public void write(Path file, byte[] content) {
         attempt("write", file, () -> Files.write(file, content));
+    }
+
+    @Override
+    public long usableBytes(Path directory) {
+        return directory.toFile().getUsableSpace();
     }
 
     /// Only Linux tells.

@@ -62,7 +62,7 @@ public final class SimulatedDisk implements Disk {
         private void write(int position, byte[] bytes) {
             var end = position + bytes.length;
             var growth = Math.max(0, end - data.length);
-            var room = (int) Math.min(bytes.length, growth == 0 ? bytes.length : bytes.length - growth + freeBytes);
+            var room = (int) Math.max(0, bytes.length - Math.max(0, growth - freeBytes));
             var written = Arrays.copyOf(bytes, room);
             data = data.length < position + room ? Arrays.copyOf(data, position + room) : data;
             System.arraycopy(written, 0, data, position, room);

@@ -14,8 +14,8 @@ public final class LogMetrics {
     private final LongAdder lostRecords;
 
     public LogMetrics(MetricRegistry registry) {
-        flushes =
-                registry.histogram("highwater_log_flush_seconds", "Time of an fsync of one log; its count is theirs.");
+        flushes = registry.histogram(
+                "highwater_log_flush_seconds", "Time of an fsync of one log or of a journal; its count is theirs.");
         appendedBytes = registry.counter("highwater_log_appended_bytes_total", "Bytes appended to logs.");
         appendedBatches = registry.counter("highwater_log_appended_batches_total", "Batches appended to logs.");
         failedDirectories = registry.counter(

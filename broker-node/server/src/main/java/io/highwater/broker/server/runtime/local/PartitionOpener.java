@@ -9,6 +9,7 @@ import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.runtime.cluster.OfflinePartitions;
+import io.highwater.broker.server.runtime.partition.Flushes;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Background;
@@ -41,6 +42,7 @@ final class PartitionOpener {
 
     private final Shards shards;
     private final Background background;
+    private final Flushes flushes;
     private final Storage storage;
     private final Partitions partitions;
     private final OfflinePartitions offline;
@@ -75,6 +77,7 @@ final class PartitionOpener {
             Listener listener) {
         this.shards = shards;
         this.background = background;
+        this.flushes = new Flushes(background, metrics);
         this.storage = storage;
         this.partitions = partitions;
         this.offline = offline;
@@ -163,9 +166,8 @@ final class PartitionOpener {
     }
 
     private void add(Request request, Storage.Opened opened, Shard shard) {
-
-        var partition =
-                new Partition(request.topicId(), opened.log(), opened.highWatermark(), shard, background, metrics);
+        var partition = new Partition(
+                request.topicId(), opened.log(), opened.highWatermark(), shard, background, flushes, metrics);
         partition.onFault(cause -> failDirectoryOf(partition, cause));
         partition.onDamage(() -> listener.damaged(partition.id()));
         partition.onCut(listener::cut);

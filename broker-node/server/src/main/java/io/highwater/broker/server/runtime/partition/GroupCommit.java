@@ -5,9 +5,7 @@ import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
-import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.runtime.shard.Alarm;
-import io.highwater.broker.server.runtime.shard.Background;
 
 /// Makes a log durable in the background, one flush at a time. Appends that arrive while one is under way share the
 /// next: that is the whole of group commit. In page-cache mode only closed segments are forced, and no producer waits
@@ -20,19 +18,17 @@ final class GroupCommit {
 
     private final Partition partition;
     private final PartitionLog log;
-    private final Background background;
-    private final LogMetrics metrics;
+    private final Flushes flushes;
     private final Linger linger = new Linger();
     private final Alarm alarm;
     private long unflushedBytes;
     private boolean isPlanned;
     private boolean flushing;
 
-    GroupCommit(Partition partition, Background background, LogMetrics metrics) {
+    GroupCommit(Partition partition, Flushes flushes) {
         this.partition = partition;
         this.log = partition.log();
-        this.background = background;
-        this.metrics = metrics;
+        this.flushes = flushes;
         this.alarm = new Alarm(partition.shard(), this::plan);
     }
 
@@ -85,13 +81,12 @@ final class GroupCommit {
         flushing = true;
         linger.departed(unflushedBytes, partition.steadyMs());
         unflushedBytes = 0;
-        background.flush(partition.shard(), () -> run(task)).whenComplete((took, error) -> {
+        flushes.run(partition.shard(), task).whenComplete((_, error) -> {
             flushing = false;
             if (partition.isLeader()) {
                 linger.returned(partition.steadyMs());
             }
             if (error == null) {
-                metrics.flushed(took);
                 log.flushed(task);
                 partition.durable();
                 if (log.durableOffset() < log.nextOffset()) {
@@ -107,11 +102,5 @@ final class GroupCommit {
             }
             partition.workEnded();
         });
-    }
-
-    private long run(FlushTask task) {
-        long start = partition.shard().nanoTime();
-        task.run();
-        return partition.shard().nanoTime() - start;
     }
 }

@@ -79,6 +79,7 @@ public final class Partition {
             long highWatermark,
             Shard shard,
             Background background,
+            Flushes flushes,
             LogMetrics metrics) {
         this.id = log.partition();
         this.topicId = topicId;
@@ -88,7 +89,7 @@ public final class Partition {
         this.background = background;
         this.metrics = metrics;
         this.lane = new ProduceLane(shard, background, log::config);
-        this.commit = new GroupCommit(this, background, metrics);
+        this.commit = new GroupCommit(this, flushes);
         this.compaction = new PartitionCompaction(this, background);
         this.reader = new PartitionReader(this, epochs);
         this.role = new Leaderless(-1, Math.clamp(highWatermark, log.logStartOffset(), log.nextOffset()));

@@ -28,6 +28,11 @@ public interface Background {
     /// Does the same to all, as many at a time as may wait for the disk, and returns when all is done. Blocking.
     <T> void inParallel(Collection<T> all, Consumer<T> work);
 
+    /// As [#run], for the writer of a journal: it waits for no other work.
+    default void runAtOnce(Runnable work) {
+        run(work);
+    }
+
     /// Runs the work; no caller waits for it.
     void run(Runnable work);
 }

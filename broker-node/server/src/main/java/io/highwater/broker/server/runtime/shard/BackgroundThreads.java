@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,13 @@ public final class BackgroundThreads implements Background, AutoCloseable {
 
     private final ThreadPoolExecutor threads;
     private final ThreadPoolExecutor reading = pool(READS, "reading-");
+    private final ThreadPoolExecutor journals = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new Names("background-journal-"));
     /// Long computations have threads of their own, so that no flush waits for them.
     private final ThreadPoolExecutor computing;
     /// Wakes the thread that slept last, so that a single busy log keeps to one thread.
@@ -111,7 +119,13 @@ public final class BackgroundThreads implements Background, AutoCloseable {
     }
 
     @Override
+    public void runAtOnce(Runnable work) {
+        journals.execute(work);
+    }
+
+    @Override
     public void close() {
+        close(journals);
         close(computing);
         close(reading);
         close(threads);

@@ -2,6 +2,7 @@ package io.highwater.broker.server.runtime.storage;
 
 import io.highwater.broker.log.directory.LogDirectory;
 import io.highwater.broker.log.directory.MetaProperties;
+import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
@@ -57,6 +58,7 @@ public final class LogDirectories implements AutoCloseable {
     /// @throws DirectoryFaultException when the metadata directory, or every other one, cannot be used
     static LogDirectories open(
             Disk disk,
+            JournalSettings journal,
             List<Path> dataPaths,
             Path metadataPath,
             int nodeId,
@@ -69,7 +71,7 @@ public final class LogDirectories implements AutoCloseable {
             var identities = new LinkedHashMap<Path, Optional<MetaProperties>>();
             for (Path path : all(dataPaths, metadataPath)) {
                 try {
-                    LogDirectory directory = LogDirectory.open(disk, path);
+                    LogDirectory directory = LogDirectory.open(disk, path, journal);
                     opened.put(path, directory);
                     identities.put(path, directory.metaProperties());
                 } catch (DirectoryFaultException e) {

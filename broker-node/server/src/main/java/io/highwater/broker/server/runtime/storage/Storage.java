@@ -8,6 +8,7 @@ import io.highwater.broker.log.directory.HostedPartition;
 import io.highwater.broker.log.directory.LogDirectory;
 import io.highwater.broker.log.directory.OffsetCheckpoint;
 import io.highwater.broker.log.directory.UnusableDirectoryException;
+import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.recovery.ClosedLog;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
@@ -70,6 +71,7 @@ public final class Storage implements AutoCloseable {
     /// @throws WrongIdentityException when a directory belongs to another cluster or node
     public static Storage open(
             Disk disk,
+            JournalSettings journal,
             List<Path> logDirs,
             Path metadataDir,
             int nodeId,
@@ -77,7 +79,7 @@ public final class Storage implements AutoCloseable {
             Supplier<String> newCluster,
             SecureRandom random) {
         LogDirectories directories =
-                LogDirectories.open(disk, logDirs, metadataDir, nodeId, clusterId, newCluster, random);
+                LogDirectories.open(disk, journal, logDirs, metadataDir, nodeId, clusterId, newCluster, random);
         try {
             var storage = new Storage(directories, random);
             directories.onlineWithMetadata().forEach(storage::lookInto);

@@ -58,7 +58,8 @@ class PartitionRolesTest {
                 _ -> {});
         // With flush.mode=page-cache and one segment there is nothing to do in the background.
         var threads = new BackgroundThreads(1);
-        partition = new Partition(new Uuid(0, 7), log, 0, shard, threads, new LogMetrics(new MetricRegistry()));
+        var metrics = new LogMetrics(new MetricRegistry());
+        partition = new Partition(new Uuid(0, 7), log, 0, shard, threads, new Flushes(threads, metrics), metrics);
         threads.close();
     }
 

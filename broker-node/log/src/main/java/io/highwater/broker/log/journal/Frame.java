@@ -1,0 +1,119 @@
+package io.highwater.broker.log.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.LogFile;
+import io.highwater.broker.protocol.record.Crc32C;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What one write adds to the journal. A frame begins at a block, so a torn write cannot harm an earlier frame.
+///
+/// ```
+/// frame: CRC-32C of the rest (4) | length (4) | salt (8) | lap (8) | entries | zeros up to the next block
+/// entry: length of the name (2) | name | position in the segment (8) | length (4) | bytes
+/// ```
+///
+/// The name is that of a segment, relative to the log directory. An entry with position -1 revokes the earlier ones of
+/// its name.
+///
+/// Thread-safety: none. One instance is the buffer for one frame after the other.
+final class Frame {
+    static final int MAX_BYTES = 1024 * 1024;
+    static final int HEADER_BYTES = 24;
+
+    private static final int LENGTH_AT = 4;
+    private static final int SALT_AT = 8;
+    private static final int LAP_AT = 16;
+    private static final int ENTRY_HEADER_BYTES = 14;
+    private static final long REVOKED = -1;
+
+    private final ByteBuf buffer = Unpooled.wrappedBuffer(
+            ByteBuffer.allocateDirect(MAX_BYTES + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES));
+
+    /// @param bytes valid until the frame is used again
+    record Entry(String name, long position, ByteBuf bytes) {
+        boolean revokes() {
+            return position == REVOKED;
+        }
+    }
+
+    /// Tells the frames of one pass through a file from what earlier passes have left there.
+    record Stamp(long salt, long lap) {}
+
+    static int entryBytes(byte[] name, int length) {
+        return ENTRY_HEADER_BYTES + name.length + length;
+    }
+
+    // ---- writing ----
+
+    void clear() {
+        buffer.setIndex(0, HEADER_BYTES);
+    }
+
+    /// Returns false when the segment is shorter than that.
+    boolean add(byte[] name, LogFile segment, long position, int length) {
+        begin(name, position, length);
+        return segment.read(buffer, position, length) == length;
+    }
+
+    void revoke(byte[] name) {
+        begin(name, REVOKED, 0);
+    }
+
+    private void begin(byte[] name, long position, int length) {
+        buffer.writeShort(name.length).writeBytes(name).writeLong(position).writeInt(length);
+    }
+
+    /// Completes the frame, and adds zeros up to `paddedBytes`.
+    ByteBuf seal(Stamp stamp, int paddedBytes) {
+        var length = buffer.writerIndex();
+        buffer.setInt(LENGTH_AT, length).setLong(SALT_AT, stamp.salt()).setLong(LAP_AT, stamp.lap());
+        buffer.setInt(0, checksum(length));
+        return buffer.writeZero(paddedBytes - length);
+    }
+
+    /// A block that is no frame.
+    ByteBuf blank() {
+        return buffer.clear().writeZero(Disk.BLOCK_BYTES);
+    }
+
+    /// The room that it takes in the file, in bytes.
+    int size() {
+        return Math.ceilDiv(buffer.writerIndex(), Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES;
+    }
+
+    // ---- reading ----
+
+    /// Reads the frame at `position`; empty when there is no whole one.
+    Optional<Stamp> read(LogFile file, long position) {
+        if (file.read(buffer.clear(), position, HEADER_BYTES) < HEADER_BYTES) {
+            return Optional.empty();
+        }
+        var length = buffer.getInt(LENGTH_AT);
+        var isWhole = length >= HEADER_BYTES
+                && length <= MAX_BYTES
+                && file.read(buffer, position + HEADER_BYTES, length - HEADER_BYTES) == length - HEADER_BYTES
+                && buffer.getInt(0) == checksum(length);
+        return isWhole ? Optional.of(new Stamp(buffer.getLong(SALT_AT), buffer.getLong(LAP_AT))) : Optional.empty();
+    }
+
+    List<Entry> entries() {
+        var entries = new ArrayList<Entry>();
+        var rest = buffer.duplicate().skipBytes(HEADER_BYTES);
+        while (rest.isReadable()) {
+            var name = rest.readString(rest.readUnsignedShort(), UTF_8);
+            entries.add(new Entry(name, rest.readLong(), rest.readSlice(rest.readInt())));
+        }
+        return entries;
+    }
+
+    private int checksum(int length) {
+        return (int) Crc32C.compute(buffer, LENGTH_AT, length - LENGTH_AT);
+    }
+}

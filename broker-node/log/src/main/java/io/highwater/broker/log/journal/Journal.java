@@ -1,0 +1,234 @@
+package io.highwater.broker.log.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A write-ahead journal for the segments of one log directory.
+///
+/// [#commit] copies the tails of segments into one frame. Two files take turns: when one is full, a *checkpoint* forces
+/// the segments that it names and erases it, while frames go to the other. A journal that cannot take a frame says so,
+/// and the caller forces each segment itself.
+///
+/// After the first fault of the disk it takes and erases nothing, so the next start finds all that was committed.
+///
+/// Thread-safety: any thread. Methods block, and write one at a time.
+public final class Journal implements AutoCloseable {
+    /// The most that the [Tail#bytes] of one commit may add up to.
+    public static final int MAX_COMMIT_BYTES = Frame.MAX_BYTES - Frame.HEADER_BYTES;
+
+    /// A journal would take too much of a disk that has less than so many times its size free.
+    private static final int MIN_ROOM_IN_JOURNALS = 8;
+
+    private final Disk disk;
+    private final Path directory;
+    private final JournalSettings settings;
+    private final List<JournalFile> files;
+    private final JournaledNames names = new JournaledNames();
+    private @Nullable Frame frame;
+    private long lap;
+    /// This lap and all before it need no replay.
+    private long erasedLap = -1;
+
+    private boolean isCheckpointDue;
+    private boolean isClosed;
+    private volatile @Nullable DirectoryFaultException fault;
+
+    private Journal(Disk disk, Path directory, JournalSettings settings) {
+        this.disk = disk;
+        this.directory = directory;
+        this.settings = settings;
+        this.files = JournalFile.paths(directory).stream()
+                .map(path -> new JournalFile(disk, directory, path))
+                .toList();
+    }
+
+    /// Restores what the last journal of the directory has left, and begins an empty one. Its files are created when
+    /// they are first needed.
+    public static Journal open(Disk disk, Path directory, JournalSettings settings) {
+        Replay.run(disk, directory, settings.forces());
+        var fits = disk.usableBytes(directory) / MIN_ROOM_IN_JOURNALS >= settings.bytes();
+        return new Journal(disk, directory, fits ? settings : JournalSettings.OFF);
+    }
+
+    /// Removes what a journal has left without a look at it.
+    public static void discard(Disk disk, Path directory) {
+        JournalFile.paths(directory).forEach(disk::delete);
+    }
+
+    /// The disk through which all files of the directory are to be opened and changed.
+    public Disk disk() {
+        return settings.bytes() == 0 ? disk : new JournaledDisk(disk, this);
+    }
+
+    // ---- commits ----
+
+    /// Makes the tails durable, all or none. Their files must be open until it returns.
+    ///
+    /// @return false when the journal or the disk is full, or a tail may be out of date
+    /// @throws DirectoryFaultException when the disk fails, now or earlier
+    public synchronized boolean commit(List<Tail> tails) {
+        requireNoFault();
+        try {
+            if (isClosed || !hasRoom() || !names.add(tails, lap) || !write(tails)) {
+                return false;
+            }
+        } catch (DirectoryFaultException e) {
+            fail(e);
+            throw e;
+        }
+        tails.forEach(tail -> tail.file.durableUpTo(tail.end));
+        return true;
+    }
+
+    private boolean hasRoom() {
+        if (file(lap).position() < settings.bytes() / 2) {
+            return true;
+        }
+        if (erasedLap < lap - 1) {
+            return false;
+        }
+        lap++;
+        isCheckpointDue = true;
+        return true;
+    }
+
+    private boolean write(List<Tail> tails) {
+        frame().clear();
+        for (var tail : tails) {
+            if (!frame().add(tail.file.name(), tail.file, tail.end.position() - tail.length, tail.length)) {
+                return false;
+            }
+        }
+        return append();
+    }
+
+    private boolean append() {
+        return file(lap).append(frame(), new Frame.Stamp(settings.salt(), lap));
+    }
+
+    // ---- checkpoints ----
+
+    /// The checkpoint that a commit has made due, once. It is to run on another thread while commits go on. If it
+    /// fails, the next commit throws.
+    public synchronized Optional<Runnable> takeCheckpoint() {
+        if (!isCheckpointDue) {
+            return Optional.empty();
+        }
+        isCheckpointDue = false;
+        var full = lap - 1;
+        return Optional.of(() -> {
+            try {
+                settings.forces().forEach(names.upTo(full), this::force);
+                erase(full);
+            } catch (DirectoryFaultException e) {
+                fail(e);
+            }
+        });
+    }
+
+    /// Keeps a fault for later: after it, nothing is erased.
+    private void force(Path segment) {
+        try {
+            disk.force(segment);
+        } catch (DirectoryFaultException e) {
+            fail(e);
+        }
+    }
+
+    private synchronized void erase(long upToLap) {
+        requireNoFault();
+        while (erasedLap < upToLap && !isClosed) {
+            if (file(erasedLap + 1).position() > 0) {
+                file(erasedLap + 1).erase(frame());
+            }
+            names.erased(++erasedLap);
+        }
+    }
+
+    /// Forces all segments and removes the journal's files, so that the segments alone hold everything.
+    public synchronized void drain() {
+        settings.forces().forEach(names.upTo(lap), this::force);
+        erase(lap);
+        lap++;
+        files.forEach(JournalFile::delete);
+    }
+
+    // ---- segments that change ----
+
+    /// A file or a folder is about to be cut, renamed or deleted. Waits for the disk only if there are entries for it.
+    void release(Path path) {
+        var segments = names.changing(path);
+        if (!segments.isEmpty()) {
+            revoke(segments);
+        }
+    }
+
+    private synchronized void revoke(List<Path> segments) {
+        try {
+            segments.forEach(this::force);
+            requireNoFault();
+            for (var segment : segments) {
+                frame().clear();
+                frame().revoke(nameOf(segment));
+                if (!append()) {
+                    drain();
+                    return;
+                }
+            }
+            names.revoked(segments);
+        } catch (DirectoryFaultException e) {
+            fail(e);
+            throw e;
+        }
+    }
+
+    // ---- the end ----
+
+    void fail(DirectoryFaultException cause) {
+        if (fault == null) {
+            fault = cause instanceof DiskFullException full ? full.asFaultOfForce(directory) : cause;
+        }
+    }
+
+    private void requireNoFault() {
+        var known = fault;
+        if (known != null) {
+            throw known;
+        }
+    }
+
+    /// Closes the files and leaves them to the next start.
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        files.forEach(JournalFile::close);
+    }
+
+    // ---- plain facts ----
+
+    long changes() {
+        return names.changes();
+    }
+
+    byte[] nameOf(Path segment) {
+        return directory.relativize(segment).toString().getBytes(UTF_8);
+    }
+
+    private JournalFile file(long ofLap) {
+        return files.get((int) (ofLap % files.size()));
+    }
+
+    private Frame frame() {
+        if (frame == null) {
+            frame = new Frame();
+        }
+        return frame;
+    }
+}

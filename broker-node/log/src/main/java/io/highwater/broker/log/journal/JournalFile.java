@@ -1,0 +1,106 @@
+package io.highwater.broker.log.journal;
+
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.log.store.LogFile;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One of the two files of a journal. It is written from its beginning again and again, and each pass is a *lap*. A
+/// write into blocks that exist changes no metadata, which makes its fsync cheap.
+///
+/// Thread-safety: none; guarded by its [Journal].
+final class JournalFile implements AutoCloseable {
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+    private @Nullable LogFile open;
+    private long position;
+    private long allocated;
+
+    JournalFile(Disk disk, Path directory, Path path) {
+        this.disk = disk;
+        this.directory = directory;
+        this.path = path;
+    }
+
+    static List<Path> paths(Path directory) {
+        return List.of(directory.resolve(".highwater_journal.0"), directory.resolve(".highwater_journal.1"));
+    }
+
+    /// Returns when the frame is durable, or with false when the disk is full.
+    boolean append(Frame frame, Frame.Stamp stamp) {
+        var size = frame.size();
+        // The file grows in large steps, so that few frames of the first lap pay for it.
+        var padded = position + size > allocated ? Frame.MAX_BYTES : size;
+        try {
+            file().write(frame.seal(stamp, padded), position);
+        } catch (DiskFullException _) {
+            // The frame may be there without all of its zeros. It must not outlive a later revocation.
+            if (open != null && open.size() > position) {
+                cutAt(position);
+            }
+            return false;
+        }
+        force();
+        allocated = Math.max(allocated, position + padded);
+        position += size;
+        return true;
+    }
+
+    /// Ends the lap: no start finds its frames any more.
+    void erase(Frame frame) {
+        try {
+            file().write(frame.blank(), 0);
+            force();
+        } catch (DiskFullException _) {
+            // A file system that copies on write needs room for this too.
+            cutAt(0);
+        }
+        position = 0;
+    }
+
+    private void cutAt(long size) {
+        file().truncate(size);
+        allocated = size;
+        force();
+    }
+
+    private void force() {
+        try {
+            file().force();
+        } catch (DiskFullException e) {
+            throw e.asFaultOfForce(path);
+        }
+    }
+
+    private LogFile file() {
+        if (open == null) {
+            disk.write(path, new byte[0]);
+            disk.forceDirectory(directory);
+            open = disk.openDirect(path);
+        }
+        return open;
+    }
+
+    /// Bytes of this lap.
+    long position() {
+        return position;
+    }
+
+    /// Removes the file, which must have been erased.
+    void delete() {
+        close();
+        disk.delete(path);
+        allocated = 0;
+    }
+
+    @Override
+    public void close() {
+        if (open != null) {
+            open.close();
+            open = null;
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.highwater.broker.log.journal;
+
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.LogFile;
+import io.netty.buffer.ByteBuf;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// An open segment that knows how much of it is durable. It is only appended to and cut, and not appended to after it
+/// was renamed.
+///
+/// Thread-safety: as [LogFile].
+final class JournaledFile implements LogFile {
+    private static final long UNKNOWN = -1;
+
+    private final Journal journal;
+    private final LogFile file;
+    private final byte[] name;
+    private long end = UNKNOWN;
+    private long durable = UNKNOWN;
+    private long cuts;
+
+    /// A position, which means nothing after the next cut.
+    record Mark(long position, long cuts) {}
+
+    JournaledFile(Journal journal, LogFile file, byte[] name) {
+        this.journal = journal;
+        this.file = file;
+        this.name = name;
+    }
+
+    synchronized Optional<Tail> tail() {
+        return durable == UNKNOWN || end - durable > Tail.MAX_BYTES
+                ? Optional.empty()
+                : Optional.of(new Tail(this, mark(), (int) (end - durable), journal.changes()));
+    }
+
+    private synchronized Mark mark() {
+        return new Mark(end, cuts);
+    }
+
+    synchronized void durableUpTo(Mark mark) {
+        if (mark.cuts() == cuts) {
+            durable = Math.max(durable, mark.position());
+        }
+    }
+
+    @Override
+    public void write(ByteBuf source, long position) {
+        file.write(source, position);
+        synchronized (this) {
+            end = position + source.readableBytes();
+        }
+    }
+
+    @Override
+    public void truncate(long size) {
+        var written = mark().position();
+        // What a refused append has left was never in a tail.
+        if (written == UNKNOWN || size < written) {
+            journal.release(path());
+            synchronized (this) {
+                cuts++;
+                end = UNKNOWN;
+                durable = UNKNOWN;
+            }
+        }
+        file.truncate(size);
+    }
+
+    @Override
+    public void force() {
+        var mark = mark();
+        try {
+            file.force();
+        } catch (DirectoryFaultException e) {
+            // The operating system reports lost pages once. A checkpoint would not learn of them.
+            journal.fail(e);
+            throw e;
+        }
+        durableUpTo(mark);
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    /// As the journal's entries have it; not to be changed.
+    byte[] name() {
+        return name;
+    }
+
+    @Override
+    public Path path() {
+        return file.path();
+    }
+
+    @Override
+    public long size() {
+        return file.size();
+    }
+
+    @Override
+    public int read(ByteBuf target, long position, int length) {
+        return file.read(target, position, length);
+    }
+
+    @Override
+    public FileChannel channel() {
+        return file.channel();
+    }
+
+    @Override
+    public void close() {
+        file.close();
+    }
+}
