@@ -99,6 +99,8 @@ public final class Simulation {
                 default -> Danger.MACHINES;
             };
             properties.put("flush.mode", danger == Danger.MACHINES ? "group-commit" : "page-cache");
+            // So small that checkpoints are frequent, and some flushes find the journal full.
+            properties.put("highwater.journal.bytes", "32768");
             if (nodes > 1) {
                 properties.put("min.insync.replicas", "2");
                 properties.put("highwater.cluster.id", "AAAAAAAAQACAAAAAAAAAAA");

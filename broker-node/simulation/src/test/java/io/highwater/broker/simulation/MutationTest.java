@@ -36,6 +36,11 @@ class MutationTest {
                         "files.forEach(file -> file.file().force());",
                         ""),
                 new Mutation(
+                        "a write-ahead log that no start reads",
+                        LOG + "journal/Replay.java",
+                        "segment.write(entry.bytes(), entry.position());",
+                        ""),
+                new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/ImageFold.java",
                         "nextProducerId = block.nextProducerId();",

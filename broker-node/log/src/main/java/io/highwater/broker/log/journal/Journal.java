@@ -44,8 +44,9 @@ public final class Journal implements AutoCloseable {
         this.disk = disk;
         this.directory = directory;
         this.settings = settings;
+        var lapBytes = Math.ceilDiv(settings.bytes(), 2 * Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES;
         this.files = JournalFile.paths(directory).stream()
-                .map(path -> new JournalFile(disk, directory, path))
+                .map(path -> new JournalFile(disk, directory, path, lapBytes))
                 .toList();
     }
 
@@ -88,7 +89,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private boolean hasRoom() {
-        if (file(lap).position() < settings.bytes() / 2) {
+        if (!file(lap).isFull()) {
             return true;
         }
         if (erasedLap < lap - 1) {
@@ -145,9 +146,7 @@ public final class Journal implements AutoCloseable {
     private synchronized void erase(long upToLap) {
         requireNoFault();
         while (erasedLap < upToLap && !isClosed) {
-            if (file(erasedLap + 1).position() > 0) {
-                file(erasedLap + 1).erase(frame());
-            }
+            file(erasedLap + 1).erase(this::frame);
             names.erased(++erasedLap);
         }
     }

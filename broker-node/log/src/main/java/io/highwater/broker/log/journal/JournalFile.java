@@ -5,6 +5,7 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.LogFile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One of the two files of a journal. It is written from its beginning again and again, and each pass is a *lap*. A
@@ -15,25 +16,33 @@ final class JournalFile implements AutoCloseable {
     private final Disk disk;
     private final Path directory;
     private final Path path;
+    private final long lapBytes;
     private @Nullable LogFile open;
     private long position;
     private long allocated;
 
-    JournalFile(Disk disk, Path directory, Path path) {
+    /// @param lapBytes a multiple of [Disk#BLOCK_BYTES]
+    JournalFile(Disk disk, Path directory, Path path, long lapBytes) {
         this.disk = disk;
         this.directory = directory;
         this.path = path;
+        this.lapBytes = lapBytes;
     }
 
     static List<Path> paths(Path directory) {
         return List.of(directory.resolve(".highwater_journal.0"), directory.resolve(".highwater_journal.1"));
     }
 
+    /// The frame that fills it may reach beyond its size, and so may revocations.
+    boolean isFull() {
+        return position >= lapBytes;
+    }
+
     /// Returns when the frame is durable, or with false when the disk is full.
     boolean append(Frame frame, Frame.Stamp stamp) {
         var size = frame.size();
         // The file grows in large steps, so that few frames of the first lap pay for it.
-        var padded = position + size > allocated ? Frame.MAX_BYTES : size;
+        var padded = position + size > allocated ? Math.clamp(lapBytes - position, size, Frame.MAX_BYTES) : size;
         try {
             file().write(frame.seal(stamp, padded), position);
         } catch (DiskFullException _) {
@@ -50,9 +59,12 @@ final class JournalFile implements AutoCloseable {
     }
 
     /// Ends the lap: no start finds its frames any more.
-    void erase(Frame frame) {
+    void erase(Supplier<Frame> frame) {
+        if (position == 0) {
+            return;
+        }
         try {
-            file().write(frame.blank(), 0);
+            file().write(frame.get().blank(), 0);
             force();
         } catch (DiskFullException _) {
             // A file system that copies on write needs room for this too.
@@ -82,11 +94,6 @@ final class JournalFile implements AutoCloseable {
             open = disk.openDirect(path);
         }
         return open;
-    }
-
-    /// Bytes of this lap.
-    long position() {
-        return position;
     }
 
     /// Removes the file, which must have been erased.

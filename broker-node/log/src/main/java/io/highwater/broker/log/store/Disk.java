@@ -14,8 +14,8 @@ public interface Disk {
     /// Opens a file for reading and writing; creates it when it is not there.
     LogFile open(Path file);
 
-    /// Opens a file whose writes pass by the page cache where the file system allows it. Position, length and address
-    /// of each write must be multiples of [#BLOCK_BYTES].
+    /// Opens an empty file for writes that pass by the page cache, where the file system allows it. It may get a block
+    /// of zeros. Position, length and address of each write must be multiples of [#BLOCK_BYTES].
     default LogFile openDirect(Path file) {
         return open(file);
     }

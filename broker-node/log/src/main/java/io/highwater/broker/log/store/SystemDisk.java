@@ -49,6 +49,10 @@ public final class SystemDisk implements Disk {
                 var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
                         .getField("DIRECT")
                         .get(null);
+                try (var trial = FileChannel.open(file, StandardOpenOption.WRITE, direct)) {
+                    // Some file systems refuse only the write.
+                    trial.write(ByteBuffer.allocate(BLOCK_BYTES), 0);
+                }
                 return new SystemLogFile(file, FileChannel.open(file, StandardOpenOption.WRITE, direct));
             }
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {

@@ -45,6 +45,9 @@ public final class Listeners implements AutoCloseable {
     /// At most a megabyte, in the buffers of [RecyclingAllocator].
     private static final int READS_PER_TURN = 4;
 
+    /// After a few heartbeats, Netty would read a commit in three pieces.
+    private static final int MIN_READ_BYTES = 1024;
+
     private final BrokerConfig config;
     private final EventLoops loops;
     private final Supplier<Dispatcher> dispatchers;
@@ -137,7 +140,9 @@ public final class Listeners implements AutoCloseable {
                 .childOption(ChannelOption.ALLOCATOR, RecyclingAllocator.SHARED)
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
-                        new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN))
+                        new AdaptiveRecvByteBufAllocator(
+                                        MIN_READ_BYTES, MIN_READ_BYTES, AdaptiveRecvByteBufAllocator.DEFAULT_MAXIMUM)
+                                .maxMessagesPerRead(READS_PER_TURN))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)

@@ -119,7 +119,7 @@ public final class Flushes {
                 } else {
                     flushes.forEach((home, some) -> home.execute(() -> some.forEach(Flushes.this::runAlone)));
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | OutOfMemoryError e) {
                 end(flushes, e);
             }
             journal.takeCheckpoint().ifPresent(background::run);
