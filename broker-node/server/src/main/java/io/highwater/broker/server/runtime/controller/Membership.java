@@ -61,6 +61,9 @@ public final class Membership implements AutoCloseable {
     private long registeredAtMs;
     private boolean leaving;
     private boolean asking;
+    /// No heartbeat is planned: the active controller is on this node and keeps the session without, so they would
+    /// only wake an idle node. A change of the leader or of the metadata ends that.
+    private boolean resting;
 
     /// @param heartbeatMs      between two signs of life; `broker.heartbeat.interval.ms`
     /// @param sessionTimeoutMs how long the cluster does without one; `broker.session.timeout.ms`
@@ -102,11 +105,14 @@ public final class Membership implements AutoCloseable {
     }
 
     /// The metadata has changed, and with it perhaps which log directories are cordoned: then the controller hears of
-    /// it at once.
+    /// it at once. A broker that rests looks again whether it may.
     public void followed() {
         shard.execute(() -> {
             if (joined.isDone() && !left.isDone() && !asking && newlyCordoned() != null) {
                 heartbeat();
+            } else if (resting) {
+                resting = false;
+                again(settings.heartbeatMs());
             }
         });
     }
@@ -238,6 +244,8 @@ public final class Membership implements AutoCloseable {
             timer = null;
         }
         asking = true;
+        resting = false;
+        boolean isToOwnController = host.isActive();
         BrokerHeartbeatRequest request = signOfLife();
         ask(
                         ApiKey.BROKER_HEARTBEAT,
@@ -249,7 +257,7 @@ public final class Membership implements AutoCloseable {
                 .whenComplete((answer, error) -> {
                     asking = false;
                     if (error == null) {
-                        heard(answer);
+                        heard(answer, isToOwnController);
                     } else {
                         again(HURRY_MS);
                     }
@@ -278,7 +286,7 @@ public final class Membership implements AutoCloseable {
                 : now;
     }
 
-    private void heard(BrokerHeartbeatResponse answer) {
+    private void heard(BrokerHeartbeatResponse answer, boolean isFromOwnController) {
         ErrorCode error = ErrorCode.of(answer.errorCode());
         if (answer.shouldShutDown() || (leaving && error != ErrorCode.NONE)) {
             left.complete(null);
@@ -289,10 +297,13 @@ public final class Membership implements AutoCloseable {
                 if (!joined.isDone() && isInService()) {
                     joined.complete(null);
                 }
-                again(
-                        leaving || answer.isFenced() || !joined.isDone() || newlyCordoned() != null
-                                ? HURRY_MS
-                                : settings.heartbeatMs());
+                if (leaving || answer.isFenced() || !joined.isDone() || newlyCordoned() != null) {
+                    again(HURRY_MS);
+                } else if (isFromOwnController && host.isActive() && isInService()) {
+                    resting = true;
+                } else {
+                    again(settings.heartbeatMs());
+                }
             }
             case BROKER_ID_NOT_REGISTERED -> register(shard.monotonicMs());
             case STALE_BROKER_EPOCH -> {
