@@ -112,6 +112,11 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /// See [Journal#isOn].
+    public boolean hasJournal() {
+        return journal.isOn();
+    }
+
     /// The logs are about to change: the marker of a clean stop is removed. A start that fails before leaves everything
     /// as it was.
     public void begin() {

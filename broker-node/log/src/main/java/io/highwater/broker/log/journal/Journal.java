@@ -65,7 +65,12 @@ public final class Journal implements AutoCloseable {
 
     /// The disk through which all files of the directory are to be opened and changed.
     public Disk disk() {
-        return settings.bytes() == 0 ? disk : new JournaledDisk(disk, this);
+        return isOn() ? new JournaledDisk(disk, this) : disk;
+    }
+
+    /// False when it takes nothing: its size is 0, or the disk had too little room at the start.
+    public boolean isOn() {
+        return settings.bytes() > 0;
     }
 
     // ---- commits ----

@@ -1,21 +1,19 @@
 package io.highwater.broker.log.journal;
 
 import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.ForwardingLogFile;
 import io.highwater.broker.log.store.LogFile;
 import io.netty.buffer.ByteBuf;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /// An open segment that knows how much of it is durable. It is only appended to and cut, and not appended to after it
 /// was renamed.
 ///
 /// Thread-safety: as [LogFile].
-final class JournaledFile implements LogFile {
+final class JournaledFile extends ForwardingLogFile {
     private static final long UNKNOWN = -1;
 
     private final Journal journal;
-    private final LogFile file;
     private final byte[] name;
     private long end = UNKNOWN;
     private long durable = UNKNOWN;
@@ -25,8 +23,8 @@ final class JournaledFile implements LogFile {
     record Mark(long position, long cuts) {}
 
     JournaledFile(Journal journal, LogFile file, byte[] name) {
+        super(file);
         this.journal = journal;
-        this.file = file;
         this.name = name;
     }
 
@@ -48,7 +46,7 @@ final class JournaledFile implements LogFile {
 
     @Override
     public void write(ByteBuf source, long position) {
-        file.write(source, position);
+        super.write(source, position);
         synchronized (this) {
             end = position + source.readableBytes();
         }
@@ -66,14 +64,14 @@ final class JournaledFile implements LogFile {
                 durable = UNKNOWN;
             }
         }
-        file.truncate(size);
+        super.truncate(size);
     }
 
     @Override
     public void force() {
         var mark = mark();
         try {
-            file.force();
+            super.force();
         } catch (DirectoryFaultException e) {
             // The operating system reports lost pages once. A checkpoint would not learn of them.
             journal.fail(e);
@@ -89,30 +87,5 @@ final class JournaledFile implements LogFile {
     /// As the journal's entries have it; not to be changed.
     byte[] name() {
         return name;
-    }
-
-    @Override
-    public Path path() {
-        return file.path();
-    }
-
-    @Override
-    public long size() {
-        return file.size();
-    }
-
-    @Override
-    public int read(ByteBuf target, long position, int length) {
-        return file.read(target, position, length);
-    }
-
-    @Override
-    public FileChannel channel() {
-        return file.channel();
-    }
-
-    @Override
-    public void close() {
-        file.close();
     }
 }

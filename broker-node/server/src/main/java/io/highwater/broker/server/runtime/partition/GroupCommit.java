@@ -8,8 +8,8 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.runtime.shard.Alarm;
 
 /// Makes a log durable in the background, one flush at a time. Appends that arrive while one is under way share the
-/// next: that is the whole of group commit. In page-cache mode only closed segments are forced, and no producer waits
-/// for it.
+/// next, and [Flushes] lets partitions share an fsync. In page-cache mode only closed segments are forced, and no
+/// producer waits for it.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class GroupCommit {

@@ -74,6 +74,11 @@ public final class LogDirectories implements AutoCloseable {
                     LogDirectory directory = LogDirectory.open(disk, path, journal);
                     opened.put(path, directory);
                     identities.put(path, directory.metaProperties());
+                    if (journal.bytes() > 0 && !directory.hasJournal()) {
+                        LOG.atInfo()
+                                .addKeyValue("directory", path)
+                                .log("too little free space for a journal; each partition has an fsync of its own");
+                    }
                 } catch (DirectoryFaultException e) {
                     faults.put(path, e);
                 }
