@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 /// What it costs to have every record on each node: throughput and processor time at full speed on three partitions,
 /// and latency at 500 records a second. For a single node, also what the disk alone takes at that rate.
 ///
-/// Usage: `Replicated ROUNDS MEGABYTES`
+/// Usage: `Replicated ROUNDS MEGABYTES`. With `-Dfresh=true` each turn has a new cluster and one warm-up.
 public final class Replicated {
     private static final String TOPIC = "replicated";
     private static final int PARTITIONS = 3;
@@ -30,14 +30,22 @@ public final class Replicated {
 
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         var replicated = new Replicated(Integer.parseInt(arguments[1]));
-        Turns.takeWarm(Integer.parseInt(arguments[0]), replicated::prepare, replicated::measure);
+        int rounds = Integer.parseInt(arguments[0]);
+        if (Boolean.getBoolean("fresh")) {
+            Turns.take(rounds, turn -> {
+                replicated.prepare(turn.inRound(0), 1);
+                replicated.measure(turn);
+            });
+        } else {
+            Turns.takeWarm(rounds, turn -> replicated.prepare(turn, WARM_UPS), replicated::measure);
+        }
     }
 
-    private void prepare(Turn turn) throws IOException, InterruptedException, ExecutionException {
+    private void prepare(Turn turn, int warmUps) throws IOException, InterruptedException, ExecutionException {
         try (var admin = Admin.create(turn.client())) {
             ReplicatedTopic.create(admin, TOPIC, PARTITIONS, turn.cluster().nodes());
         }
-        for (int round = 0; round < WARM_UPS; round++) {
+        for (int round = 0; round < warmUps; round++) {
             measure(turn);
         }
     }

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have their default settings
-/// and the JVM options of their start scripts.
+/// and the JVM options of their start scripts. The cluster `highwater-alone` is one node that waits for neither disk
+/// nor followers: it shows what is left of a figure when copies cost nothing.
 ///
 /// @param certificates for TLS with clients and between the nodes
 record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
@@ -28,9 +30,12 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
     Cluster start(String name) throws IOException, InterruptedException {
         Path directory = ScratchFolder.create("benchmark");
         return switch (name) {
-            case "highwater" -> highwater(directory);
+            case "highwater" -> highwater(directory, nodes, Map.of());
+            case "highwater-alone" -> highwater(directory, 1, Map.of("flush.mode", "page-cache"));
             case "apache-kafka" -> apacheKafka(directory);
-            default -> throw new IllegalArgumentException("clusters are highwater and apache-kafka, not " + name);
+            default ->
+                throw new IllegalArgumentException(
+                        "clusters are highwater, highwater-alone and apache-kafka, not " + name);
         };
     }
 
@@ -46,14 +51,15 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
                 .orElse(Map.of());
     }
 
-    private Cluster highwater(Path directory) throws IOException, InterruptedException {
+    private Cluster highwater(Path directory, int size, Map<String, String> more)
+            throws IOException, InterruptedException {
         var node = new Highwater(Path.of(System.getProperty("broker.jar")).toRealPath(), "");
         node.prepare(directory, 0);
         return HighwaterCluster.startDirect(
                 node.java(),
-                nodes,
+                size,
                 directory,
-                tls("PLAINTEXT:SSL", "PLAINTEXT").entrySet().stream()
+                Stream.concat(tls("PLAINTEXT:SSL", "PLAINTEXT").entrySet().stream(), more.entrySet().stream())
                         .map(setting -> setting.getKey() + "=" + setting.getValue())
                         .toList());
     }

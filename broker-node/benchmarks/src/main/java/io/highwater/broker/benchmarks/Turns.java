@@ -17,16 +17,17 @@ final class Turns {
 
     /// One cluster in one round.
     ///
+    /// @param name  as the [Setup] calls the cluster
     /// @param round from 1; the figures of a warm-up are dropped
-    record Turn(Setup setup, Cluster cluster, int round, Figures figures) {
+    record Turn(Setup setup, String name, Cluster cluster, int round, Figures figures) {
         void add(String figure, double value) {
             if (round > 0) {
-                figures.add(round, cluster.name(), figure, value);
+                figures.add(round, name, figure, value);
             }
         }
 
         Turn inRound(int other) {
-            return new Turn(setup, cluster, other, figures);
+            return new Turn(setup, name, cluster, other, figures);
         }
 
         /// Properties for a client, which the caller may change.
@@ -66,7 +67,7 @@ final class Turns {
         for (int round = 1; round <= rounds; round++) {
             for (String name : setup.clusters()) {
                 try (Cluster cluster = setup.start(name)) {
-                    measurement.take(new Turn(setup, cluster, round, figures));
+                    measurement.take(new Turn(setup, name, cluster, round, figures));
                 }
             }
         }
@@ -81,7 +82,7 @@ final class Turns {
         var turns = new ArrayList<Turn>();
         try {
             for (String name : setup.clusters()) {
-                turns.add(new Turn(setup, setup.start(name), 0, figures));
+                turns.add(new Turn(setup, name, setup.start(name), 0, figures));
                 preparation.take(turns.getLast());
             }
             for (int round = 1; round <= rounds; round++) {
