@@ -77,7 +77,7 @@ public final class LogDirectories implements AutoCloseable {
                     if (journal.bytes() > 0 && !directory.hasJournal()) {
                         LOG.atInfo()
                                 .addKeyValue("directory", path)
-                                .log("too little free space for a journal; each partition has an fsync of its own");
+                                .log("too little room for a journal; free some or lower highwater.journal.bytes");
                     }
                 } catch (DirectoryFaultException e) {
                     faults.put(path, e);
