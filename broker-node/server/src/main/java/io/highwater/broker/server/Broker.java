@@ -48,7 +48,6 @@ import org.slf4j.LoggerFactory;
 /// ```
 public final class Broker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
-    private static final int DEFAULT_REQUEST_MAX_BYTES = 100 << 20;
     private static final String ANY_HOST_IS_CALLED = "localhost";
 
     private final BrokerConfig config;
@@ -178,7 +177,7 @@ public final class Broker implements AutoCloseable {
 
     /// A follower must take all that it asks for, and the largest batch, which may be older than today's limit.
     private static int maxAnswerBytes(BrokerConfig config) {
-        long largestBatch = Math.max(config.get(Settings.REQUEST_MAX_BYTES), DEFAULT_REQUEST_MAX_BYTES);
+        long largestBatch = Math.max(config.get(Settings.REQUEST_MAX_BYTES), Settings.REQUEST_MAX_BYTES.defaultValue());
         return (int) Math.min(largestBatch + config.get(Settings.REPLICA_FETCH_RESPONSE_MAX_BYTES), Integer.MAX_VALUE);
     }
 

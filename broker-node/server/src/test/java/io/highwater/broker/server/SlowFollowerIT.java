@@ -6,23 +6,27 @@ import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.ForwardingLogFile;
 import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.DeleteRecordsRequest;
+import io.highwater.broker.protocol.message.DeleteRecordsResponse;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The disk of node 3 hangs, while the node lives and counts as in sync. Node 1 leads all partitions.
 @Timeout(60)
 class SlowFollowerIT {
+    private static final String DELETED = "deleted";
     private static final String ELSEWHERE = "elsewhere";
     private static final String RECODED = "recoded";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -43,6 +48,8 @@ class SlowFollowerIT {
     private static final int WAITING_REQUESTS = 4;
     private static final HangingDisk DISK = new HangingDisk();
     private static RunningCluster cluster;
+
+    private final List<KafkaProducer<byte[], byte[]>> producers = new ArrayList<>();
 
     /// The ways of a batch into the log.
     enum Way {
@@ -79,6 +86,7 @@ class SlowFollowerIT {
                             new NewTopic(Way.AT_ONCE.topic, everywhere),
                             new NewTopic(Way.AFTER_THE_COORDINATOR.topic, everywhere),
                             new NewTopic(RECODED, everywhere).configs(Map.of("compression.type", "lz4")),
+                            new NewTopic(DELETED, everywhere),
                             new NewTopic(ELSEWHERE, Map.of(0, List.of(1, 2)))))
                     .all()
                     .get();
@@ -90,79 +98,88 @@ class SlowFollowerIT {
         cluster.close();
     }
 
+    /// Without waiting: after a failure, the producers may hold records that nothing will acknowledge.
+    @AfterEach
+    void heal() {
+        DISK.heal();
+        producers.forEach(producer -> producer.close(Duration.ZERO));
+    }
+
     @ParameterizedTest
     @EnumSource
     void requestsThatWaitForItLeaveTheMemoryToOthers(Way way) {
-        try (var held = producer(way.settings);
-                var other = producer(Map.of())) {
-            if (way == Way.AFTER_THE_COORDINATOR) {
-                held.initTransactions();
-                held.beginTransaction();
-            }
-            assertThat(send(held, way.topic)).succeedsWithin(PATIENCE);
-            DISK.hang();
-            List<Future<RecordMetadata>> waiting = Stream.generate(() -> send(held, way.topic))
-                    .limit(WAITING_REQUESTS)
-                    .toList();
-
-            try {
-                for (int number = 0; number < 10; number++) {
-                    assertThat(send(other, ELSEWHERE)).succeedsWithin(PATIENCE);
-                }
-                assertThat(waiting).noneMatch(Future::isDone);
-            } finally {
-                DISK.heal();
-            }
-
-            assertThat(waiting).allSatisfy(answer -> assertThat(answer).succeedsWithin(PATIENCE));
+        var held = producer(way.settings);
+        var other = producer(Map.of());
+        if (way == Way.AFTER_THE_COORDINATOR) {
+            held.initTransactions();
+            held.beginTransaction();
         }
+        assertThat(send(held, way.topic)).succeedsWithin(PATIENCE);
+        DISK.hang();
+        List<Future<RecordMetadata>> waiting = Stream.generate(() -> send(held, way.topic))
+                .limit(WAITING_REQUESTS)
+                .toList();
+
+        for (int number = 0; number < 10; number++) {
+            assertThat(send(other, ELSEWHERE)).succeedsWithin(PATIENCE);
+        }
+
+        assertThat(waiting).noneMatch(Future::isDone);
+        DISK.heal();
+        assertThat(waiting).allSatisfy(answer -> assertThat(answer).succeedsWithin(PATIENCE));
     }
 
     @Test
-    void aDeletionOfRecordsWaitsForIt() {
-        var partition = new TopicPartition(Way.AT_ONCE.topic, 0);
-        try (var producer = producer(Map.of());
-                var admin = cluster.admin(1)) {
-            assertThat(send(producer, partition.topic())).succeedsWithin(PATIENCE);
-            DISK.hang();
-            var _ = send(producer, partition.topic());
-            assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+    void aDeletionOfRecordsWaitsForItAndIsLeftToTheLeader() throws IOException {
+        var producer = producer(Map.of());
+        assertThat(send(producer, DELETED)).succeedsWithin(PATIENCE);
+        assertThat(deleteFirstRecord(2, PATIENCE)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        DISK.hang();
+        var _ = send(producer, DELETED);
+        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
 
-            var deletion = admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1)))
-                    .all();
+        assertThat(deleteFirstRecord(1, Duration.ofMillis(300))).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
 
-            try {
-                assertThat(deletion).failsWithin(Duration.ofMillis(300)).withThrowableOfType(TimeoutException.class);
-            } finally {
-                DISK.heal();
-            }
-            assertThat(deletion).succeedsWithin(PATIENCE);
-        }
+        DISK.heal();
+        assertThat(deleteFirstRecord(1, PATIENCE)).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
     void itCatchesUpWithAnswersThatAreLargerThanAnyRequest() {
-        try (var producer = producer(Map.of())) {
-            DISK.hang();
-            var _ = send(producer, Way.AT_ONCE.topic);
-            assertThat(DISK.waiting).succeedsWithin(PATIENCE);
-            try (var hasty = producer(Map.of("acks", "1"))) {
-                for (int number = 0; number < WAITING_REQUESTS; number++) {
-                    assertThat(send(hasty, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
-                }
-            } finally {
-                DISK.heal();
-            }
+        var producer = producer(Map.of());
+        var hasty = producer(Map.of("acks", "1"));
+        DISK.hang();
+        var _ = send(producer, Way.AT_ONCE.topic);
+        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+        for (int number = 0; number < WAITING_REQUESTS; number++) {
+            assertThat(send(hasty, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+        }
 
-            assertThat(send(producer, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+        DISK.heal();
+
+        assertThat(send(producer, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+    }
+
+    /// On a socket, because the admin client hides these errors behind its retries.
+    private static ErrorCode deleteFirstRecord(int node, Duration timeout) throws IOException {
+        var topic = new DeleteRecordsRequest.DeleteRecordsTopic()
+                .name(DELETED)
+                .partitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(1)));
+        var request = new DeleteRecordsRequest().topics(List.of(topic)).timeoutMs((int) timeout.toMillis());
+        try (var client = new RawClient(cluster.port(node))) {
+            client.send(ApiKey.DELETE_RECORDS, (short) 1, 0, request);
+            var answer = DeleteRecordsResponse.read(client.receive(0, (short) 0), (short) 1);
+            return ErrorCode.of(
+                    answer.topics().getFirst().partitions().getFirst().errorCode());
         }
     }
 
-    private static KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
+    private KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
         var all = new HashMap<>(settings);
         all.put("bootstrap.servers", cluster.bootstrapServers());
         all.put("linger.ms", 0);
-        return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+        producers.add(new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer()));
+        return producers.getLast();
     }
 
     private static Future<RecordMetadata> send(KafkaProducer<byte[], byte[]> producer, String topic) {

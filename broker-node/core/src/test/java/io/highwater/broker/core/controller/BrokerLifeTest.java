@@ -96,6 +96,17 @@ class BrokerLifeTest {
     }
 
     @Test
+    void aKeptSessionNeedsNoRenewalForMostOfAnHour() {
+        cluster.controller.keep(1, 0);
+
+        for (var now = TIMEOUT; now < 3_000_000; now += TIMEOUT) {
+            onTime(now);
+        }
+
+        assertThat(cluster.image.activeBrokers()).extracting(BrokerImage::id).containsExactly(1);
+    }
+
+    @Test
     void theIdOfALivingBrokerIsRefused() {
         var another = cluster.controller.registerBroker(cluster.image, cluster.registration(2), 99);
         assertThat(another.response().errorCode()).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION.code());

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Takes the oldest records of partitions from readers. Where the logs begin now is on the disk before the answer goes
-/// out: what was deleted does not come back, whatever happens to the machine.
+/// Takes the oldest records of partitions from readers. Only a leader does so. Before it answers, its in-sync followers
+/// have deleted the records too, and the new start is on its own disk: the records come back neither with another
+/// leader nor after a crash of this machine.
 public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest, DeleteRecordsResponse> {
     private static final Api<DeleteRecordsRequest, DeleteRecordsResponse> API =
             Api.of(ApiKey.DELETE_RECORDS, 0, 2, DeleteRecordsRequest::read);
