@@ -85,15 +85,17 @@ class BadFollowerIT {
     }
 
     @Test
-    void oneThatAsksForAByteGetsABatchAndCannotPileUpSessions() throws Exception {
+    void oneThatAsksForAByteGetsABatchNowAndThenAndCannotPileUpSessions() throws Exception {
         try (var follower = new RawClient(cluster.port(1))) {
             var sessions = new ArrayList<Integer>();
+            long beginNs = System.nanoTime();
             for (int number = 0; number < 100; number++) {
                 follower.send(ApiKey.FETCH, VERSION, 0, fetch(1));
                 FetchResponse answer = answer(follower);
                 assertThat(bytes(answer)).isBetween(RECORD_BYTES, RECORD_BYTES + 100);
                 sessions.add(answer.sessionId());
             }
+            assertThat(Duration.ofNanos(System.nanoTime() - beginNs)).isGreaterThan(Duration.ofMillis(490));
 
             theOthersGoOn();
 

@@ -50,6 +50,7 @@ final class ReplicaSession {
     private final Alarm alarm;
     private final Linger linger = new Linger();
     private final ReplicationThrottle throttle;
+    private final Trickle trickle;
     private final int id;
     private final int replica;
     private final Map<FetchTarget.Key, Followed> followed = new HashMap<>();
@@ -83,7 +84,8 @@ final class ReplicaSession {
         }
     }
 
-    ReplicaSession(Node node, Shard shard, ReplicationThrottle throttle, int id, int replica) {
+    ReplicaSession(Node node, Shard shard, ReplicationThrottle throttle, Trickle trickle, int id, int replica) {
+        this.trickle = trickle;
         this.throttle = throttle;
         this.node = node;
         this.shard = shard;
@@ -120,6 +122,8 @@ final class ReplicaSession {
         /// Whether there may be records that the follower has to wait for, so as not to take more than its share.
         boolean isWithheld;
         boolean isThrottled;
+        /// Whether records were read that go out by the [Trickle].
+        boolean trickles;
 
         Followed(FetchTarget target) {
             this.key = target.key();
@@ -249,6 +253,7 @@ final class ReplicaSession {
     private CompletionStage<ReadOutcome> readOne(Followed entry, ReadBudget budget) {
         // What is appended from now on is reported again.
         entry.isReported.set(false);
+        entry.trickles = false;
         if (entry.partition == null) {
             return CompletableFuture.completedFuture(ReadOutcome.failed(ErrorCode.UNKNOWN_TOPIC_ID));
         }
@@ -273,6 +278,8 @@ final class ReplicaSession {
         if (!entry.isWithheld) {
             budget.spend(partition, outcome);
         }
+        entry.trickles =
+                !entry.isWithheld && outcome.sizeInBytes() > 0 && Trickle.applies(partition, replica, maxBytes);
         if (entry.isNew && outcome.error() == ErrorCode.NONE) {
             partition.watch(entry);
         }
@@ -293,8 +300,7 @@ final class ReplicaSession {
         if (lingers) {
             alarm.ringBy(linger.untilMs());
         } else if (isWorthAnAnswer) {
-            finish();
-            fetch.response.complete(respond(fetch, looked, outcomes));
+            answer(fetch, looked, outcomes);
             return;
         }
         for (int index = 0; index < outcomes.size(); index++) {
@@ -345,6 +351,18 @@ final class ReplicaSession {
     }
 
     // --- the answer
+
+    private void answer(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
+        finish();
+        FetchResponse response = respond(fetch, looked, outcomes);
+        for (Followed entry : looked) {
+            if (entry.trickles) {
+                trickle.pass(() -> fetch.response.complete(response));
+                return;
+            }
+        }
+        fetch.response.complete(response);
+    }
 
     private FetchResponse respond(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         var topics = new ArrayList<FetchResponse.FetchableTopicResponse>();

@@ -29,6 +29,7 @@ final class ReplicaSessions {
     private final Node node;
     private final Shard shard;
     private final ReplicationThrottle throttle;
+    private final Trickle trickle;
     private final RandomGenerator random;
     private final SequencedMap<Integer, ReplicaSession> sessions = new LinkedHashMap<>();
 
@@ -37,6 +38,7 @@ final class ReplicaSessions {
         this.throttle = throttle;
         this.node = node;
         this.shard = shard;
+        this.trickle = new Trickle(shard);
         this.random = random;
     }
 
@@ -70,7 +72,7 @@ final class ReplicaSessions {
         // Random: a follower whose new connection belongs to another shard must not meet the session of another one.
         int id = random.nextInt(1, Integer.MAX_VALUE);
         var session = new ReplicaSession(
-                node, shard, throttle, id, request.replicaState().replicaId());
+                node, shard, throttle, trickle, id, request.replicaState().replicaId());
         sessions.put(id, session);
         return session;
     }

@@ -243,11 +243,15 @@ public final class Partition {
     /// Whether a follower of this leader has to take its time to catch up: when the leader is throttled, all that
     /// producers do not wait for.
     public boolean isThrottledFor(int follower) {
-        return leading()
-                .map(Leading::rules)
-                .filter(rules -> throttledThere.contains(rules.self())
-                        && !rules.state().inSync().contains(follower))
-                .isPresent();
+        return role instanceof Leading leading
+                && throttledThere.contains(leading.rules().self())
+                && isBehind(follower);
+    }
+
+    /// Whether this node leads, and the follower is not in sync.
+    public boolean isBehind(int follower) {
+        return role instanceof Leading leading
+                && !leading.rules().state().inSync().contains(follower);
     }
 
     // --- the role
