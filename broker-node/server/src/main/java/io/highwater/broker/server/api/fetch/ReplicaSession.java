@@ -64,6 +64,8 @@ final class ReplicaSession {
     private long brokerEpoch;
     private long lastUsedNs;
     private @Nullable Fetch current;
+    /// The last answer, until the follower is back.
+    private Linger.@Nullable Trip trip;
 
     /// The request that is being answered.
     private static final class Fetch {
@@ -183,7 +185,10 @@ final class ReplicaSession {
         }
         var fetch = new Fetch(call, request, full, shard.monotonicMs());
         current = fetch;
-        linger.returned(shard.monotonicMs());
+        if (trip != null) {
+            linger.returned(trip, shard.monotonicMs());
+            trip = null;
+        }
 
         read(fetch);
         return fetch.response;
@@ -391,7 +396,7 @@ final class ReplicaSession {
             }
         }
         // Producers wait for what was left behind, so the next answer must not wait for them.
-        linger.departed(isCut || bytes >= fetch.maxBytes ? 0 : bytes, shard.monotonicMs());
+        trip = linger.departed(isCut || bytes >= fetch.maxBytes ? 0 : bytes, shard.monotonicMs());
         return new FetchResponse().sessionId(id).responses(topics);
     }
 

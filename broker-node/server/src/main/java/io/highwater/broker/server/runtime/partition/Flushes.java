@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Flushes {
     private final Background background;
     private final LogMetrics metrics;
+    private final Map<Shard, FlushGroup> groups = new ConcurrentHashMap<>();
     private final Map<Journal, Writer> writers = new ConcurrentHashMap<>();
 
     private record Flush(Shard home, FlushTask task, CompletableFuture<Void> ended) {
@@ -41,6 +42,10 @@ public final class Flushes {
     public Flushes(Background background, LogMetrics metrics) {
         this.background = background;
         this.metrics = metrics;
+    }
+
+    FlushGroup groupOf(Shard shard) {
+        return groups.computeIfAbsent(shard, FlushGroup::new);
     }
 
     /// To be called on `home`, right after the task was prepared. Completes there.

@@ -5,22 +5,21 @@ import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
-import io.highwater.broker.server.runtime.shard.Alarm;
 
 /// Makes a log durable in the background, one flush at a time. Appends that arrive while one is under way share the
 /// next, and [Flushes] lets partitions share an fsync. In page-cache mode only closed segments are forced, and no
 /// producer waits for it.
 ///
 /// Thread-safety: none; owned by the partition's shard.
-final class GroupCommit {
+final class GroupCommit implements FlushGroup.Member {
     /// How often a flush that found no room on the disk is tried again.
     private static final long ROOM_CHECK_MS = 1_000;
 
     private final Partition partition;
     private final PartitionLog log;
     private final Flushes flushes;
-    private final Linger linger = new Linger();
-    private final Alarm alarm;
+    private final FlushGroup group;
+    private int unflushedAppends;
     private long unflushedBytes;
     private boolean isPlanned;
     private boolean flushing;
@@ -29,7 +28,7 @@ final class GroupCommit {
         this.partition = partition;
         this.log = partition.log();
         this.flushes = flushes;
-        this.alarm = new Alarm(partition.shard(), this::plan);
+        this.group = flushes.groupOf(partition.shard());
     }
 
     /// Whether a flush is under way: until it ends, the files must stay where they are.
@@ -39,53 +38,67 @@ final class GroupCommit {
 
     /// @param rolled whether a segment was closed
     void appended(int bytes, boolean rolled) {
-        if (waitsForDisk()) {
+        if (holdsProducers()) {
+            unflushedAppends++;
             unflushedBytes += bytes;
-            linger.appended();
+            group.appended();
         }
         if (rolled || waitsForDisk()) {
             plan();
         }
     }
 
-    /// The requests that are read in this turn of the event loop share the flush.
     private void plan() {
         if (isPlanned || flushing) {
             return;
         }
-        if (linger.holds(partition.steadyMs())) {
-            alarm.ringBy(linger.untilMs());
-            return;
-        }
         isPlanned = true;
-        partition.shard().execute(this::begin);
+        if (holdsProducers() || unflushedAppends > 0) {
+            group.add(this);
+        } else {
+            partition.shard().execute(() -> begin(() -> {}));
+        }
+    }
+
+    /// A follower has no reason to linger: it gets nothing more before its flush has ended.
+    private boolean holdsProducers() {
+        return waitsForDisk() && partition.isLeader();
     }
 
     private boolean waitsForDisk() {
         return log.config().flushMode() == LogConfig.FlushMode.GROUP_COMMIT;
     }
 
-    private void begin() {
+    @Override
+    public int unflushedAppends() {
+        return unflushedAppends;
+    }
+
+    @Override
+    public long unflushedBytes() {
+        return unflushedBytes;
+    }
+
+    @Override
+    public void begin(Runnable onEnd) {
         isPlanned = false;
+        unflushedAppends = 0;
+        unflushedBytes = 0;
         if (!partition.isInUse()) {
             return;
         }
         try {
-            (waitsForDisk() ? log.prepareFlush() : log.prepareFlushOfSealed()).ifPresent(this::flush);
+            (waitsForDisk() ? log.prepareFlush() : log.prepareFlushOfSealed()).ifPresent(task -> flush(task, onEnd));
         } catch (DirectoryFaultException e) {
             partition.fault(e);
         }
     }
 
-    private void flush(FlushTask task) {
+    private void flush(FlushTask task, Runnable onEnd) {
         flushing = true;
-        linger.departed(unflushedBytes, partition.steadyMs());
-        unflushedBytes = 0;
         flushes.run(partition.shard(), task).whenComplete((_, error) -> {
             flushing = false;
-            if (partition.isLeader()) {
-                linger.returned(partition.steadyMs());
-            }
+            onEnd.run();
             if (error == null) {
                 log.flushed(task);
                 partition.durable();

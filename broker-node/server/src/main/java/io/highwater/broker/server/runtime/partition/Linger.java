@@ -1,12 +1,14 @@
 package io.highwater.broker.server.runtime.partition;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Decides when the next round trip, to a follower or to the disk, pays. A trip costs much the same for one batch as
 /// for five. Producers with five requests in flight send the next five as soon as they have their answers, so the trip
-/// waits for as many appends as were in flight during the last one.
+/// waits for as many appends as were in flight during the last ones.
 ///
-/// It never waits after a lone append, after small appends, or after a pause.
+/// Requests differ in their number of batches, and to wait for one too many stalls the producers until the time is up.
+/// So it waits for the fewest of the last trips. It never waits after a lone append, after small appends, or after a
+/// pause.
 ///
 /// Thread-safety: [#appended] may be called from any thread, the rest by one owner.
 public final class Linger {
@@ -16,31 +18,59 @@ public final class Linger {
     /// In a larger trip, the bytes cost more than the trip.
     private static final int MAX_BYTES = 256 * 1024;
 
-    private static final long MAX_WAIT_MS = 5;
+    static final long MAX_WAIT_MS = 5;
     private static final int WAIT_IN_TRIPS = 3;
+    private static final int REMEMBERED_TRIPS = 8;
 
-    private final AtomicInteger waiting = new AtomicInteger();
-    private volatile int awaited;
-    private int carried;
-    private long departedMs;
+    private final AtomicLong appended = new AtomicLong();
+    /// Of each of the last trips; 0 before there were so many.
+    private final long[] inFlight = new long[REMEMBERED_TRIPS];
+
+    private int oldest;
+    private long departed;
+    /// What [#appended] has to reach.
+    private volatile long awaited;
+
     private long untilMs;
+
+    /// Appends on their way.
+    ///
+    /// @param earlier how many appends left before them
+    public record Trip(long earlier, long bytes, long departedMs) {}
 
     /// Counts an append. Returns whether the next trip has what it waits for.
     public boolean appended() {
-        return waiting.incrementAndGet() >= awaited;
+        return appended.incrementAndGet() >= awaited;
     }
 
     /// A trip begins with all that was appended.
-    public void departed(long bytes, long nowMs) {
-        int appends = waiting.getAndSet(0);
-        carried = bytes >= MIN_BYTES && bytes < MAX_BYTES ? appends : 0;
-        departedMs = nowMs;
+    public Trip departed(long bytes, long nowMs) {
+        return departed(appended.get() - departed, bytes, nowMs);
     }
 
-    public void returned(long nowMs) {
-        int inFlight = carried + waiting.get();
-        awaited = carried > 0 && inFlight > 1 ? inFlight : 0;
-        untilMs = nowMs + Math.min(2 + WAIT_IN_TRIPS * (nowMs - departedMs), MAX_WAIT_MS);
+    /// A trip begins with some of the appends. Trips may overlap.
+    public Trip departed(long appends, long bytes, long nowMs) {
+        var trip = new Trip(departed, bytes, nowMs);
+        departed += appends;
+        awaited = 0;
+        return trip;
+    }
+
+    public void returned(Trip trip, long nowMs) {
+        long fewest = remember(appended.get() - trip.earlier());
+        awaited = trip.bytes() >= MIN_BYTES && trip.bytes() < MAX_BYTES && fewest > 1 ? departed + fewest : 0;
+        untilMs = nowMs + Math.min(2 + WAIT_IN_TRIPS * (nowMs - trip.departedMs()), MAX_WAIT_MS);
+    }
+
+    /// Returns the fewest that are remembered.
+    private long remember(long appends) {
+        inFlight[oldest] = appends;
+        oldest = (oldest + 1) % REMEMBERED_TRIPS;
+        long fewest = appends;
+        for (long earlier : inFlight) {
+            fewest = Math.min(fewest, earlier);
+        }
+        return fewest;
     }
 
     /// Whether the next trip still waits. If so, the owner must ask again at [#untilMs].
@@ -48,7 +78,7 @@ public final class Linger {
         if (nowMs >= untilMs) {
             awaited = 0;
         }
-        return waiting.get() < awaited;
+        return appended.get() < awaited;
     }
 
     public long untilMs() {

@@ -13,10 +13,11 @@ class LingerTest {
 
     @Test
     void waitsForAsManyAppendsAsWereInFlight() {
+        travel(8, 5, 5 * BATCH);
         append(1);
-        linger.departed(BATCH, 0);
+        var trip = linger.departed(BATCH, 0);
         append(4);
-        linger.returned(0);
+        linger.returned(trip, 0);
 
         assertThat(linger.holds(0)).isTrue();
         assertThat(linger.appended()).isTrue();
@@ -24,33 +25,68 @@ class LingerTest {
     }
 
     @Test
-    void givesUpAfterFiveMillisecondsAndThenExpectsFewer() {
+    void waitsForTheFewestOfTheLastTrips() {
+        travel(1, 6, 6 * BATCH);
+        travel(7, 10, 10 * BATCH);
+        assertThat(appendWhileItHolds()).isEqualTo(6);
+
+        travel(1, 4, 10 * BATCH);
+
+        assertThat(appendWhileItHolds()).isEqualTo(10);
+    }
+
+    @Test
+    void countsTheAppendsOfAnotherTripAsInFlight() {
+        travel(8, 5, 5 * BATCH);
         append(5);
-        linger.departed(5 * BATCH, 0);
-        linger.returned(1_000);
+        var first = linger.departed(2, 2 * BATCH, 0);
+        linger.departed(3, 3 * BATCH, 0);
+
+        linger.returned(first, 0);
+
+        assertThat(appendWhileItHolds()).isEqualTo(5);
+    }
+
+    @Test
+    void givesUpAfterFiveMillisecondsAndThenExpectsFewer() {
+        travel(8, 5, 5 * BATCH);
+        append(5);
+        linger.returned(linger.departed(5 * BATCH, 0), 1_000);
 
         assertThat(linger.appended()).isFalse();
         assertThat(linger.holds(1_004)).isTrue();
         assertThat(linger.holds(1_005)).isFalse();
 
-        linger.departed(BATCH, 1_005);
-        linger.returned(1_005);
+        linger.returned(linger.departed(BATCH, 1_005), 1_005);
         assertThat(linger.appended()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"1, 100000", "50, 5000", "5, 1000000"})
     void doesNotWaitAfterOneRequestOrASmallOrALargeTrip(int appends, int bytes) {
-        append(appends);
-        linger.departed(bytes, 0);
-        linger.returned(0);
+        travel(8, appends, bytes);
 
         assertThat(linger.holds(0)).isFalse();
+    }
+
+    private void travel(int trips, int appends, int bytes) {
+        for (int done = 0; done < trips; done++) {
+            append(appends);
+            linger.returned(linger.departed(bytes, 0), 0);
+        }
     }
 
     private void append(int times) {
         for (int done = 0; done < times; done++) {
             linger.appended();
         }
+    }
+
+    private int appendWhileItHolds() {
+        int appends = 0;
+        for (; linger.holds(0); appends++) {
+            linger.appended();
+        }
+        return appends;
     }
 }
