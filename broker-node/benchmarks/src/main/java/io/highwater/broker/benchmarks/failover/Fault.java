@@ -7,12 +7,12 @@ public enum Fault {
     /// kill -9; the sockets close.
     KILL {
         @Override
-        void strike(Cluster cluster, int node) {
+        public void strike(Cluster cluster, int node) {
             cluster.kill(node);
         }
 
         @Override
-        void end(Cluster cluster, int node) throws IOException, InterruptedException {
+        public void end(Cluster cluster, int node) throws IOException, InterruptedException {
             cluster.start(node);
         }
     },
@@ -20,12 +20,12 @@ public enum Fault {
     /// SIGSTOP: the process hangs, its connections stay open.
     PAUSE {
         @Override
-        void strike(Cluster cluster, int node) throws IOException, InterruptedException {
+        public void strike(Cluster cluster, int node) throws IOException, InterruptedException {
             signal("STOP", cluster.pid(node));
         }
 
         @Override
-        void end(Cluster cluster, int node) throws IOException, InterruptedException {
+        public void end(Cluster cluster, int node) throws IOException, InterruptedException {
             signal("CONT", cluster.pid(node));
         }
     },
@@ -33,19 +33,19 @@ public enum Fault {
     /// The network in front of it is silent; the process runs on and does not know.
     CUT_OFF {
         @Override
-        void strike(Cluster cluster, int node) {
+        public void strike(Cluster cluster, int node) {
             links(cluster).cutOff(node);
         }
 
         @Override
-        void end(Cluster cluster, int node) {
+        public void end(Cluster cluster, int node) {
             links(cluster).heal(node);
         }
     };
 
-    abstract void strike(Cluster cluster, int node) throws IOException, InterruptedException;
+    public abstract void strike(Cluster cluster, int node) throws IOException, InterruptedException;
 
-    abstract void end(Cluster cluster, int node) throws IOException, InterruptedException;
+    public abstract void end(Cluster cluster, int node) throws IOException, InterruptedException;
 
     private static void signal(String name, long pid) throws IOException, InterruptedException {
         int exit = new ProcessBuilder("kill", "-" + name, Long.toString(pid))
