@@ -8,7 +8,7 @@ import io.highwater.broker.server.runtime.shard.Shard;
 ///
 /// Thread-safety: none; owned by the shard of the connections.
 final class Trickle {
-    static final int GAP_MS = 5;
+    private static final int GAP_MS = 5;
     private static final int MIN_BYTES = 1024;
 
     private final Shard shard;
@@ -18,7 +18,8 @@ final class Trickle {
         this.shard = shard;
     }
 
-    /// Never to a follower that is in sync, because producers wait for it. On the shard of the partition.
+    /// Whether records of this partition make a whole answer wait. Not where the follower is in sync, because producers
+    /// wait for it there. On the shard of the partition.
     static boolean applies(Partition partition, int follower, int maxBytes) {
         return maxBytes < MIN_BYTES && partition.isBehind(follower);
     }
