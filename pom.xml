@@ -465,6 +465,9 @@
             <arg>-J${jvm.pages}</arg>
             <arg>-J-Xlog:pagesize=off</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <!-- The compiler of each module would verify the same classes of Error Prone again. -->
+            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+            <arg>-J-XX:-BytecodeVerificationRemote</arg>
           </compilerArgs>
         </configuration>
         <executions>

@@ -24,7 +24,7 @@ class MutationTest {
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
-                        31),
+                        53),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
@@ -49,7 +49,8 @@ class MutationTest {
                         "KIP-101: a follower does not look for divergence",
                         CORE + "replication/PartitionFollower.java",
                         "log.nextOffset(), log.lastEpoch());",
-                        "log.nextOffset(), -1);"),
+                        "log.nextOffset(), -1);",
+                        10),
                 new Mutation(
                         "Jepsen on Redpanda: acknowledged by the leader alone",
                         CORE + "replication/PartitionLeader.java",
@@ -80,7 +81,8 @@ class MutationTest {
                             follower.appended(Long.MAX_VALUE, log.nextOffset());
                             yield truncate(truncation);
                         }\
-                        """),
+                        """,
+                        10),
                 new Mutation(
                         "KIP-101: a new follower cuts its log off at its high watermark",
                         RUNTIME + "partition/Partition.java",
@@ -95,7 +97,8 @@ class MutationTest {
                         "Raft: committed when the leader alone has it",
                         CORE + "raft/Leadership.java",
                         "return falling.get(voters.majority() - 1);",
-                        "return falling.getFirst();"));
+                        "return falling.getFirst();",
+                        10));
     }
 
     static Stream<Mutation> mutationsOfTransactions() {
@@ -104,7 +107,8 @@ class MutationTest {
                         "a marker is written before the decision is committed",
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
-                        "shard.run("),
+                        "shard.run(",
+                        48),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
