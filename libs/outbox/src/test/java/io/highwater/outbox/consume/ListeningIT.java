@@ -184,12 +184,15 @@ class ListeningIT {
     /// An `Error` ends the consumer's thread; the watch starts it anew, and the message comes again.
     @Test
     void aListenerThatDiedIsNamedAndStartedAgain() {
-        handlers.errors.set(1);
+        // Until it is seen: the watch may start it again between two looks.
+        handlers.errors.set(Integer.MAX_VALUE);
 
         send(id, "Note.v1", "{\"text\": \"hello\"}");
 
-        await().atMost(PATIENCE).until(() -> !subscriptions.stopped().isEmpty());
-        assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+        var down = await().atMost(PATIENCE)
+                .until(health::health, seen -> seen.getStatus().equals(Status.DOWN));
+        handlers.errors.set(0);
+        assertThat(down.getDetails().get("stopped")).asString().contains("listening-");
         awaitHandled("hello");
         assertThat(health.health().getStatus()).isEqualTo(Status.UP);
         await().atMost(PATIENCE).until(() -> subscriptions.listeningSince().isPresent());
