@@ -20,6 +20,33 @@
   </properties>
 
   <dependencies>
+    <!-- Their tests have time limits, and would starve beside a platform that starts. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>broker-compatibility</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>broker-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The programs that the runner starts: a parallel build must have finished them. -->
     <dependency>
       <groupId>io.highwater</groupId>

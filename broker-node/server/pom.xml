@@ -136,7 +136,9 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Much of their time these tests wait: for elections, for quotas, for nodes that are away. -->
-          <forkCount>4</forkCount>
+          <forkCount>5</forkCount>
+          <!-- TransactionsIT and QuotasIT wait longest, and must not come last. -->
+          <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
       <plugin>
