@@ -31,12 +31,14 @@ public final class Journal implements AutoCloseable {
     private final JournalSettings settings;
     private final List<JournalFile> files;
     private final JournaledNames names = new JournaledNames();
+    private final WriteBehind writeBehind = new WriteBehind();
     private @Nullable Frame frame;
     private long lap;
     /// This lap and all before it need no replay.
     private long erasedLap = -1;
 
     private boolean isCheckpointDue;
+    private volatile boolean isForcing;
     private boolean isClosed;
     private volatile @Nullable DirectoryFaultException fault;
 
@@ -89,7 +91,10 @@ public final class Journal implements AutoCloseable {
             fail(e);
             throw e;
         }
-        tails.forEach(tail -> tail.file.durableUpTo(tail.end));
+        for (var tail : tails) {
+            tail.file.durableUpTo(tail.end);
+            writeBehind.committed(tail.file.path(), tail.length);
+        }
         return true;
     }
 
@@ -121,22 +126,36 @@ public final class Journal implements AutoCloseable {
 
     // ---- checkpoints ----
 
-    /// The checkpoint that a commit has made due, once. It is to run on another thread while commits go on. If it
-    /// fails, the next commit throws.
+    /// The checkpoint that commits have made due, or a step towards the next one; once. It is to run on another thread
+    /// while commits go on. If it fails, the next commit throws.
     public synchronized Optional<Runnable> takeCheckpoint() {
-        if (!isCheckpointDue) {
+        // One at a time: the operating system tells only one force of a file that pages were lost.
+        if (isForcing) {
             return Optional.empty();
+        }
+        if (!isCheckpointDue) {
+            return writeBehind.takeBusy().map(segment -> alone(() -> force(segment)));
         }
         isCheckpointDue = false;
         var full = lap - 1;
-        return Optional.of(() -> {
+        var steps = writeBehind.takeSteps(names.upTo(full));
+        return Optional.of(alone(() -> {
+            steps.forEach(step -> settings.forces().forEach(step, this::force));
+            erase(full);
+        }));
+    }
+
+    private Runnable alone(Runnable forces) {
+        isForcing = true;
+        return () -> {
             try {
-                settings.forces().forEach(names.upTo(full), this::force);
-                erase(full);
+                forces.run();
             } catch (DirectoryFaultException e) {
                 fail(e);
+            } finally {
+                isForcing = false;
             }
-        });
+        };
     }
 
     /// Keeps a fault for later: after it, nothing is erased.

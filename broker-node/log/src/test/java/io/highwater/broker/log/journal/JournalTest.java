@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.broker.log.directory.LogDirectory;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.log.store.SimulatedDisk;
 import io.highwater.broker.log.store.SystemDisk;
@@ -15,13 +16,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalTest {
     private static final Path DIRECTORY = Path.of("/data");
+    private static final int MEBIBYTE = 1 << 20;
     private static final Path SEGMENT = DIRECTORY.resolve("orders-0/0.log");
     /// Each lap has room for two frames.
     private static final JournalSettings SMALL = new JournalSettings(4 * Disk.BLOCK_BYTES, 7, Collection::forEach);
@@ -62,6 +70,47 @@ class JournalTest {
         journal.takeCheckpoint().orElseThrow().run();
 
         assertThat(journal.commit(List.of(append(file, "x")))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 24})
+    void theSegmentsReachTheDiskInSmallSteps(int count, @TempDir Path directory) {
+        var forces = new WeighedForces();
+        try (var journal = Journal.open(forces, directory, new JournalSettings(8 * MEBIBYTE, 7, forces))) {
+            var segments = IntStream.range(0, count)
+                    .mapToObj(number -> segment(journal.disk(), directory.resolve("a-" + number + "/0.log")))
+                    .toList();
+            for (var commit = 0; commit < 80; commit++) {
+                assertThat(journal.commit(List.of(append(segments.get(commit % count), "x".repeat(MEBIBYTE / 8)))))
+                        .isTrue();
+                journal.takeCheckpoint().ifPresent(Runnable::run);
+            }
+            segments.forEach(LogFile::close);
+        }
+
+        assertThat(forces.mostAtOnce).isBetween(1L * MEBIBYTE, 2L * MEBIBYTE);
+    }
+
+    @Test
+    void aCheckpointWaitsForTheStepBeforeItAndErasesNothingIfThatFails() {
+        var settings = new JournalSettings(2 * MEBIBYTE, 7, Collection::forEach);
+        var journal = Journal.open(disk, DIRECTORY, settings);
+        var file = segment(journal.disk(), SEGMENT);
+        while (file.size() < MEBIBYTE) {
+            journal.commit(List.of(append(file, "x".repeat(Tail.MAX_BYTES))));
+        }
+        var step = journal.takeCheckpoint().orElseThrow();
+        journal.commit(List.of(append(file, "x")));
+        assertThat(journal.takeCheckpoint()).isEmpty();
+
+        disk.failForces(true);
+        step.run();
+        disk.failForces(false);
+        journal.takeCheckpoint().orElseThrow().run();
+
+        disk.tamper(SEGMENT, new byte[0]);
+        Journal.open(disk, DIRECTORY, settings);
+        assertThat(disk.size(SEGMENT)).isEqualTo(MEBIBYTE + 1);
     }
 
     @Test
@@ -153,5 +202,31 @@ class JournalTest {
     private static Tail append(LogFile file, String text) {
         file.write(Unpooled.copiedBuffer(text, UTF_8), file.size());
         return Tail.of(file).orElseThrow();
+    }
+
+    /// Counts the new bytes of a force, or of those that run in parallel.
+    private static final class WeighedForces extends ForwardingDisk implements JournalSettings.Parallel {
+        private final Map<Path, Long> forcedBytes = new HashMap<>();
+        private long total;
+        private long mostAtOnce;
+
+        WeighedForces() {
+            super(new SystemDisk());
+        }
+
+        @Override
+        public void force(Path file) {
+            var bytes = size(file) - forcedBytes.getOrDefault(file, 0L);
+            forcedBytes.put(file, size(file));
+            total += bytes;
+            mostAtOnce = Math.max(mostAtOnce, bytes);
+        }
+
+        @Override
+        public <T> void forEach(Collection<T> all, Consumer<T> work) {
+            var before = total;
+            all.forEach(work);
+            mostAtOnce = Math.max(mostAtOnce, total - before);
+        }
     }
 }

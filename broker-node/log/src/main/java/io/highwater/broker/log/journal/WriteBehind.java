@@ -1,0 +1,57 @@
+package io.highwater.broker.log.journal;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+
+/// Hands the journaled bytes of segments to the disk in small steps. Commits queue behind what the disk was given, and
+/// a whole lap would hold them up for tens of milliseconds.
+///
+/// It only orders the work: a checkpoint forces every segment, whatever was forced before.
+///
+/// Thread-safety: none; guarded by its [Journal].
+final class WriteBehind {
+    /// With half as much, the additional forces cost what the shorter waits gain.
+    private static final int STEP_BYTES = 1024 * 1024;
+
+    private final Map<Path, Long> unforcedBytes = new HashMap<>();
+    private final SequencedSet<Path> due = new LinkedHashSet<>();
+
+    void committed(Path segment, long bytes) {
+        if (unforcedBytes.merge(segment, bytes, Long::sum) >= STEP_BYTES) {
+            due.add(segment);
+        }
+    }
+
+    /// A segment that is a step by itself, and is now to be forced without waiting for a checkpoint.
+    Optional<Path> takeBusy() {
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        var segment = due.removeFirst();
+        unforcedBytes.remove(segment);
+        return Optional.of(segment);
+    }
+
+    /// Divides the segments of a checkpoint into steps, and begins to count anew.
+    List<List<Path>> takeSteps(List<Path> segments) {
+        var steps = new ArrayList<List<Path>>();
+        long bytes = STEP_BYTES;
+        for (var segment : segments) {
+            if (bytes >= STEP_BYTES) {
+                steps.add(new ArrayList<>());
+                bytes = 0;
+            }
+            steps.getLast().add(segment);
+            bytes += unforcedBytes.getOrDefault(segment, 0L);
+        }
+        unforcedBytes.clear();
+        due.clear();
+        return steps;
+    }
+}
