@@ -136,9 +136,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Much of their time these tests wait: for elections, for quotas, for nodes that are away. -->
-          <forkCount>5</forkCount>
-          <!-- TransactionsIT and QuotasIT wait longest, and must not come last. -->
-          <runOrder>reversealphabetical</runOrder>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>
