@@ -145,9 +145,14 @@ final class ReplicaSession {
 
         @Override
         public void urgent() {
+            appended(0);
+        }
+
+        @Override
+        public void appended(int bytes) {
             news();
             urgent = true;
-            if (linger.appended() && parked && wakeIsOnItsWay.compareAndSet(false, true)) {
+            if (linger.appended(bytes) && parked && wakeIsOnItsWay.compareAndSet(false, true)) {
                 shard.execute(ReplicaSession.this::wake);
             }
         }

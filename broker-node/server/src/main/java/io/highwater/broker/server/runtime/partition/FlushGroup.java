@@ -23,7 +23,7 @@ final class FlushGroup {
 
     /// A partition that has something to flush.
     interface Member {
-        /// Of those that the group has heard of.
+        /// Of those that the group has heard of, and that its [Linger#counts].
         int unflushedAppends();
 
         long unflushedBytes();
@@ -38,8 +38,8 @@ final class FlushGroup {
     }
 
     /// A member has one more append, whether it waits here or for its last flush.
-    void appended() {
-        linger.appended();
+    void appended(int bytes) {
+        linger.appended(bytes);
         plan();
     }
 

@@ -39,9 +39,9 @@ final class GroupCommit implements FlushGroup.Member {
     /// @param rolled whether a segment was closed
     void appended(int bytes, boolean rolled) {
         if (holdsProducers()) {
-            unflushedAppends++;
+            unflushedAppends += Linger.counts(bytes) ? 1 : 0;
             unflushedBytes += bytes;
-            group.appended();
+            group.appended(bytes);
         }
         if (rolled || waitsForDisk()) {
             plan();

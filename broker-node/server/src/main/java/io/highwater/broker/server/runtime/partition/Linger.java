@@ -7,13 +7,17 @@ import java.util.concurrent.atomic.AtomicLong;
 /// waits for as many appends as were in flight during the last ones.
 ///
 /// Requests differ in their number of batches, and to wait for one too many stalls the producers until the time is up.
-/// So it waits for the fewest of the last trips. It never waits after a lone append, after small appends, or after a
-/// pause.
+/// So it waits for the fewest of the last trips. It never waits after a lone append or after a pause, and never for a
+/// small append.
 ///
 /// Thread-safety: [#appended] may be called from any thread, the rest by one owner.
 public final class Linger {
     /// After a smaller trip the producers are waiting for single events, and latency counts.
     private static final int MIN_BYTES = 12 * 1024;
+
+    /// A producer that is held up by its requests in flight fills its batches. A smaller one comes at its own pace,
+    /// and to wait for it would slow down the others.
+    private static final int MIN_APPEND_BYTES = 4 * 1024;
 
     /// In a larger trip, the bytes cost more than the trip.
     private static final int MAX_BYTES = 256 * 1024;
@@ -38,9 +42,14 @@ public final class Linger {
     /// @param earlier how many appends left before them
     public record Trip(long earlier, long bytes, long departedMs) {}
 
-    /// Counts an append. Returns whether the next trip has what it waits for.
-    public boolean appended() {
-        return appended.incrementAndGet() >= awaited;
+    /// Whether an append of this size is one of those that are counted and waited for.
+    static boolean counts(int bytes) {
+        return bytes >= MIN_APPEND_BYTES;
+    }
+
+    /// Notes an append. Returns whether the next trip has what it waits for.
+    public boolean appended(int bytes) {
+        return (counts(bytes) ? appended.incrementAndGet() : appended.get()) >= awaited;
     }
 
     /// A trip begins with all that was appended.

@@ -344,7 +344,7 @@ public final class Partition {
         countProducers();
         commit.appended(bytes, rolled);
         if (!watches.isEmpty()) {
-            watches.forEach(ReplicaWatch::urgent);
+            watches.forEach(watch -> watch.appended(bytes));
         }
     }
 

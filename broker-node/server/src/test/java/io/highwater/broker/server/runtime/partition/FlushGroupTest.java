@@ -79,7 +79,7 @@ class FlushGroupTest {
             }
             for (int number = 0; number < batches; number++) {
                 appends++;
-                group.appended();
+                group.appended(16_384);
             }
         }
 

@@ -20,7 +20,7 @@ class LingerTest {
         linger.returned(trip, 0);
 
         assertThat(linger.holds(0)).isTrue();
-        assertThat(linger.appended()).isTrue();
+        assertThat(linger.appended(BATCH)).isTrue();
         assertThat(linger.holds(0)).isFalse();
     }
 
@@ -33,6 +33,16 @@ class LingerTest {
         travel(1, 4, 10 * BATCH);
 
         assertThat(appendWhileItHolds()).isEqualTo(10);
+    }
+
+    @Test
+    void doesNotWaitForTheSmallAppendsOfAnotherProducer() {
+        for (int trip = 0; trip < 8; trip++) {
+            linger.appended(1_100);
+            travel(1, 5, 5 * BATCH + 1_100);
+        }
+
+        assertThat(appendWhileItHolds()).isEqualTo(5);
     }
 
     @Test
@@ -53,12 +63,12 @@ class LingerTest {
         append(5);
         linger.returned(linger.departed(5 * BATCH, 0), 1_000);
 
-        assertThat(linger.appended()).isFalse();
+        assertThat(linger.appended(BATCH)).isFalse();
         assertThat(linger.holds(1_004)).isTrue();
         assertThat(linger.holds(1_005)).isFalse();
 
         linger.returned(linger.departed(BATCH, 1_005), 1_005);
-        assertThat(linger.appended()).isTrue();
+        assertThat(linger.appended(BATCH)).isTrue();
     }
 
     @ParameterizedTest
@@ -78,14 +88,14 @@ class LingerTest {
 
     private void append(int times) {
         for (int done = 0; done < times; done++) {
-            linger.appended();
+            linger.appended(BATCH);
         }
     }
 
     private int appendWhileItHolds() {
         int appends = 0;
         for (; linger.holds(0); appends++) {
-            linger.appended();
+            linger.appended(BATCH);
         }
         return appends;
     }
