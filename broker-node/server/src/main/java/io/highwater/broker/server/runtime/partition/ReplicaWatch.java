@@ -3,10 +3,10 @@ package io.highwater.broker.server.runtime.partition;
 /// A follower's standing interest in a partition that is led here. Called on the partition's shard, often: must be
 /// cheap while the follower is busy with what it got before.
 public interface ReplicaWatch {
-    /// There are more records: the follower hears as soon as a trip pays.
+    /// The log has more records. Wakes a fetch that waits, unless its [Linger] holds it.
     void appended(int bytes);
 
-    /// Records were deleted, or this node leads the partition no longer: the follower should hear soon.
+    /// The log has a new start, or this node is no longer the leader. Wakes a fetch as [#appended] does.
     void urgent();
 
     /// The high watermark has moved: the follower hears with the next answer.
