@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>build/compiler</module>
     <module>build/formatter</module>
     <module>broker-node</module>
     <module>libs</module>
@@ -31,6 +32,7 @@
     <module>console</module>
     <module>runner</module>
     <module>system-tests</module>
+    <module>build/summary</module>
   </modules>
 
   <properties>
@@ -463,9 +465,11 @@
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J${jvm.pages}</arg>
-            <arg>-J-Xlog:pagesize=off</arg>
+            <!-- Standard output is for the answers of build/compiler. -->
+            <arg>-J-Xlog:disable</arg>
+            <arg>-J-XX:+DisplayVMOutputToStderr</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <!-- The compiler of each module would verify the same classes of Error Prone again. -->
+            <!-- Of the compiler's own classes. -->
             <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
             <arg>-J-XX:-BytecodeVerificationRemote</arg>
           </compilerArgs>
@@ -527,6 +531,33 @@
   </build>
 
   <profiles>
+    <!-- One compiler process for all modules but those beside it in build/. -->
+    <profile>
+      <id>warm-compiler</id>
+      <activation>
+        <file>
+          <missing>${basedir}/../compiler/pom.xml</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>java</compilerId>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>io.highwater</groupId>
+                <artifactId>warm-compiler</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- A build starts a hundred JVMs. With huge pages each takes far fewer page faults; only Linux has the option. -->
     <profile>
       <id>huge-pages</id>

@@ -1,0 +1,5 @@
+/// One compiler process for the whole build. [WarmCompiler] runs inside Maven, [Worker] in that process.
+@NullMarked
+package io.highwater.build.compiler;
+
+import org.jspecify.annotations.NullMarked;

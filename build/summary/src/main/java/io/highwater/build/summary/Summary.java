@@ -1,0 +1,46 @@
+package io.highwater.build.summary;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+
+/// Counts the tests of a build, with one line for each reason to skip some.
+public final class Summary {
+    private Summary() {}
+
+    /// @param arguments the checkout, and when the build began (ISO 8601)
+    public static void main(String[] arguments) throws IOException {
+        String summary = of(Reports.read(Path.of(arguments[0]), Instant.parse(arguments[1])));
+        // Printed when Maven ends, below its list of modules, which fills a screen. This thread's group is gone by then.
+        ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();
+        Runtime.getRuntime().addShutdownHook(new Thread(maven, () -> System.out.print(summary)));
+    }
+
+    static String of(List<TestCase> tests) {
+        var skipped = having(TestCase.Result.SKIPPED, tests);
+        var summary = new StringBuilder("Tests: %s passed, %s failed, %s skipped%n"
+                .formatted(
+                        having(TestCase.Result.PASSED, tests).size(),
+                        having(TestCase.Result.FAILED, tests).size(),
+                        skipped.size()));
+        skipped.stream()
+                .collect(groupingBy(TestCase::reason, TreeMap::new, toList()))
+                .forEach((reason, alike) ->
+                        summary.append("%5s skipped, %s: %s%n".formatted(alike.size(), reason, classes(alike))));
+        return summary.toString();
+    }
+
+    private static List<TestCase> having(TestCase.Result result, List<TestCase> tests) {
+        return tests.stream().filter(test -> test.result() == result).toList();
+    }
+
+    private static String classes(List<TestCase> tests) {
+        return tests.stream().map(TestCase::className).distinct().sorted().collect(joining(", "));
+    }
+}
