@@ -50,6 +50,15 @@ public final class ClusterProbe {
     /// What keeps a platform from running on this cluster and what to do about it; empty when nothing
     /// does.
     public Optional<String> complaint() throws InterruptedException {
+        return complaint(true);
+    }
+
+    /// The same for addresses and the login alone, for a user with the rights of one service.
+    public Optional<String> connectionComplaint() throws InterruptedException {
+        return complaint(false);
+    }
+
+    private Optional<String> complaint(boolean withRights) throws InterruptedException {
         List<String> unreachable = unreachable(addresses());
         if (unreachable.size() == addresses().size()) {
             return Optional.of(
@@ -59,7 +68,7 @@ public final class ClusterProbe {
         try (var admin = Admin.create(client)) {
             Optional<String> hidden =
                     hiddenNodes(admin.describeCluster().nodes().get());
-            if (hidden.isPresent()) {
+            if (hidden.isPresent() || !withRights) {
                 return hidden;
             }
             mayCreateTopics(admin);

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 final class Saboteur {
     private static final long POLL_MS = 100;
 
+    /// Longer than the runner's longest pause before a restart.
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
     private final RunDirectory directory;
     private final Disturbances disturbances;
     private final Consumer<String> report;
@@ -40,7 +43,7 @@ final class Saboteur {
         try {
             for (var next = disturbances.next(); next.at().compareTo(duration) < 0; next = disturbances.next()) {
                 sleepUntil(begin.plus(next.at()));
-                disturb(next, end);
+                disturb(next);
             }
             sleepUntil(end);
         } finally {
@@ -63,15 +66,16 @@ final class Saboteur {
         }
     }
 
-    /// A part that is down at the moment is waited for.
-    private void disturb(Disturbance disturbance, Instant end) throws InterruptedException {
+    /// A part that is down at the moment is waited for, so that a seed does the same on a slow machine.
+    private void disturb(Disturbance disturbance) throws InterruptedException {
+        var end = Instant.now().plus(PATIENCE);
         var process = directory.process(disturbance.part());
         while (process.isEmpty() && Instant.now().isBefore(end)) {
             Thread.sleep(POLL_MS);
             process = directory.process(disturbance.part());
         }
         if (process.isEmpty()) {
-            report.accept("%s did not come back before the end".formatted(disturbance.part()));
+            report.accept("%s did not come back".formatted(disturbance.part()));
             return;
         }
         report.accept(disturbance.toString());

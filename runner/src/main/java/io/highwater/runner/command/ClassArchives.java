@@ -7,8 +7,8 @@ final class ClassArchives {
     @Option(
             names = "--no-class-archives",
             description =
-                    "Services write no archive of their classes on their first stop: that stop is quicker, and the"
-                            + " next start slower.")
+                    "Writes no class archives in the background after the start. Without them the next start takes"
+                            + " twice the work.")
     private boolean left;
 
     boolean areWritten() {

@@ -9,7 +9,8 @@ final class HealthTimeout {
             names = "--health-timeout",
             paramLabel = "SECONDS",
             converter = WholeNumber.Seconds.class,
-            description = "How long a part may take to become healthy; 240 by default.")
+            description =
+                    "How long to wait while the start makes no progress; 240 by default. 'up' stops no part then.")
     private int seconds = 240;
 
     Duration duration() {

@@ -13,6 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Asks a part how it is. Blocks for a few seconds at most.
 interface Health {
@@ -101,12 +104,34 @@ interface Health {
                                 .timeout(Duration.ofSeconds(5))
                                 .build(),
                         BodyHandlers.ofString());
-                return response.statusCode() == 200 ? "" : "answers " + response.statusCode() + " " + response.body();
+                return response.statusCode() == 200
+                        ? ""
+                        : "answers " + response.statusCode() + " " + trouble(response.body());
             } catch (IOException e) {
                 return "does not answer on port " + page.getPort();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return "was not asked to the end";
+            }
+        }
+
+        /// Of Spring Boot's health page only the components that are not up; any other page as it is.
+        static String trouble(String page) {
+            try {
+                String components = JsonMapper.shared()
+                        .readTree(page)
+                        .path("components")
+                        .propertyStream()
+                        .filter(component -> !component
+                                .getValue()
+                                .path("status")
+                                .asString("")
+                                .equals("UP"))
+                        .map(component -> component.getKey() + " " + component.getValue())
+                        .collect(Collectors.joining(", "));
+                return components.isEmpty() ? page.strip() : components;
+            } catch (JacksonException e) {
+                return page.strip();
             }
         }
     }

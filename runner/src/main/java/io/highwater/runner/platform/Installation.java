@@ -10,11 +10,10 @@ import java.util.List;
 ///
 /// @param root the checkout or the archive
 /// @param directory where state lives
-/// @param classArchives whether a service writes an archive of its classes when it stops for the first
-/// time
+/// @param classArchives whether missing class archives are written
 public record Installation(Path root, RunDirectory directory, boolean classArchives) {
     private static final String PROGRAMS = "programs";
-    private static final List<String> SERVICES = List.of(
+    static final List<String> SERVICES = List.of(
             Ports.CONSOLE,
             Ports.ORDER,
             Ports.INVENTORY,
@@ -78,6 +77,11 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
 
     Path serviceJar(String service) {
         return jar(service, service);
+    }
+
+    /// For what the runner derives from the jars. It may be deleted while no platform runs.
+    Path cache() {
+        return root.resolve(Files.isDirectory(root.resolve(PROGRAMS)) ? PROGRAMS : "target");
     }
 
     Path databaseScript() {

@@ -40,6 +40,16 @@ public final class Logs {
         }
     }
 
+    /// For a message about a failure.
+    static String lastLines(Path log, int count) {
+        try {
+            List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
+        } catch (IOException e) {
+            return "(" + log + " cannot be read: " + e.getMessage() + ")";
+        }
+    }
+
     /// Returns at the end of the file; with `follow`, when a new file has taken its place.
     private static void printFile(Path log, Predicate<String> isWanted, boolean follow)
             throws IOException, InterruptedException {

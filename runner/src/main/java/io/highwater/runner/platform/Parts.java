@@ -23,17 +23,32 @@ final class Parts {
     /// How many brokers vote for the controller: with three, one may be away.
     static final int VOTERS = 3;
 
+    /// First what an order needs. The relay waits for the migrations of the five services before it.
+    static final List<String> START_ORDER = List.of(
+            Ports.ORDER,
+            Ports.SAGA,
+            Ports.INVENTORY,
+            Ports.PAYMENT,
+            Ports.NOTIFICATION,
+            Ports.RELAY,
+            Ports.INSIGHTS,
+            Ports.DEAD_LETTER_WORKER,
+            Ports.CONNECT,
+            Ports.CONSOLE);
+
     private static final int REPLICAS = 3;
     private static final String SECURED_LISTENER = "SASL_SSL";
 
     private final Installation installation;
     private final Ports ports;
     private final Secrets secrets;
+    private final Launcher launcher;
     private final SharedSettings settings = SharedSettings.read(System.getenv());
 
     Parts(Installation installation, Ports ports) {
         this.installation = installation;
         this.ports = ports;
+        this.launcher = new Launcher(installation);
         this.secrets = installation.directory().secrets();
     }
 
@@ -79,7 +94,7 @@ final class Parts {
                 service(Ports.INSIGHTS, Ports.INSIGHTS, "/insights"));
     }
 
-    /// Without huge pages, a class archive and the second compiler: it has little work, and they take memory.
+    /// Without huge pages and the second compiler: it has little work, and they take memory.
     private Part console() {
         int port = ports.of(Ports.CONSOLE);
         Addresses services = Addresses.local(ports);
@@ -94,8 +109,7 @@ final class Parts {
                 Kind.SERVICE,
                 () -> {
                     var command = plainJava(Ports.CONSOLE, Ports.CONSOLE);
-                    command.addAll(
-                            springBoot(Ports.CONSOLE, UnpackedJar.unpackOnce(installation.serviceJar(Ports.CONSOLE))));
+                    command.addAll(springBoot(Ports.CONSOLE, Ports.CONSOLE));
                     return command;
                 },
                 environment,
@@ -119,10 +133,7 @@ final class Parts {
                 Kind.SERVICE,
                 () -> {
                     var command = java("service", Ports.CONNECT);
-                    command.addAll(List.of(
-                            "-jar",
-                            UnpackedJar.unpackOnce(installation.serviceJar(Ports.CONNECT))
-                                    .toString()));
+                    command.addAll(launcher.arguments(Ports.CONNECT));
                     return command;
                 },
                 environment,
@@ -237,10 +248,8 @@ final class Parts {
                 name,
                 Kind.SERVICE,
                 () -> {
-                    Path jar = UnpackedJar.unpackOnce(installation.serviceJar(program));
                     var command = java("service", name);
-                    command.addAll(classArchive(jar.resolveSibling(name + ".jsa")));
-                    command.addAll(springBoot(name, jar));
+                    command.addAll(springBoot(name, program));
                     command.addAll(List.of(arguments));
                     return command;
                 },
@@ -249,27 +258,16 @@ final class Parts {
                 "http://localhost:" + port + page);
     }
 
-    private List<String> springBoot(String name, Path jar) {
+    private List<String> springBoot(String name, String program) {
         // A service that is killed leaves its temporary files behind: in here they go with the data.
         var words = new ArrayList<>(
-                List.of("-Djava.io.tmpdir=" + installation.directory().folder("tmp"), "-jar", jar.toString()));
+                List.of("-Djava.io.tmpdir=" + installation.directory().folder("tmp")));
+        words.addAll(launcher.arguments(program));
         if (secrets.file(PartSettings.of(name)).isPresent()) {
             // Relative to the working directory: Spring would split a path with a comma.
             words.add("--spring.config.additional-location=file:../secrets/" + PartSettings.of(name));
         }
         return words;
-    }
-
-    /// Written when the part stops for the first time, used from its next start on.
-    private List<String> classArchive(Path archive) {
-        if (!installation.classArchives() && !Files.exists(archive)) {
-            return List.of();
-        }
-        return List.of(
-                "-XX:+AutoCreateSharedArchive",
-                // It names every class that it cannot keep.
-                "-Xlog:cds=off,cds+dynamic=off,aot=off",
-                "-XX:SharedArchiveFile=" + archive);
     }
 
     /// @param kind which options of the JVM it takes: a file's name in `infrastructure/java`

@@ -7,11 +7,9 @@ import io.highwater.runner.secure.Tokens;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// The whole platform on this machine: starts all parts in order, watches them, stops them in reverse.
 public final class Platform {
     private static final long POLL_MS = 250;
-    private static final int LINES_OF_A_SICK_PART = 15;
     private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(60);
 
     private final Installation installation;
@@ -40,8 +37,9 @@ public final class Platform {
     }
 
     /// Runs until Ctrl-C or [#stopDetached]. Returns the exit code.
+    ///
+    /// @param healthTimeout how long the start may stand still before that is reported
     public int runInForeground(Duration healthTimeout) {
-        long begin = System.nanoTime();
         installation.refuseIncomplete(ports.isBrokerBundled());
         refuseUnusableCluster();
         try (var lock = lock()) {
@@ -49,7 +47,7 @@ public final class Platform {
             directory.writePorts(ports);
             new Holds(directory).clear();
             directory.writeRunner();
-            return run(begin, healthTimeout);
+            return run(healthTimeout);
         } catch (IOException e) {
             throw new PlatformException(
                     "cannot use " + directory.root() + ": " + FileFault.reason(directory.root(), e), e);
@@ -58,7 +56,9 @@ public final class Platform {
         }
     }
 
-    /// Starts a runner in the background and returns when all is healthy, or with 1 when it will not be.
+    /// Starts a runner in the background and returns 0 when all is healthy.
+    ///
+    /// @throws PlatformException if the start stands still for `healthTimeout`; what has started runs on
     public int startDetached(Duration healthTimeout) throws InterruptedException {
         long begin = System.nanoTime();
         if (directory.runner().isPresent()) {
@@ -70,23 +70,14 @@ public final class Platform {
         stopLeftOvers();
         refuseTakenPorts();
         directory.writePorts(ports);
-        Process runner = launchRunner(healthTimeout);
-        var status = new Status(installation, directory, ports);
-        while (runner.isAlive() && System.nanoTime() - begin < healthTimeout.toNanos()) {
-            if (directory.runner().isPresent() && status.complaints().isEmpty()) {
-                status.print(System.out);
-                tokenHint().ifPresent(System.out::println);
-                System.out.printf(
-                        Locale.ROOT,
-                        "all healthy after %.1f s; './highwater down' stops it%n",
-                        (System.nanoTime() - begin) / 1e9);
-                return 0;
-            }
-            Thread.sleep(POLL_MS);
-        }
-        System.err.println(lastLines(directory.log("platform"), 40));
-        System.err.println(lastLines(directory.log("runner"), 40));
-        throw new PlatformException("the platform did not become healthy; its logs are in " + directory.folder("logs"));
+        new DetachedRunner(installation, directory, ports).start(healthTimeout, System.out);
+        new Status(installation, directory, ports).print(System.out);
+        tokenHint().ifPresent(System.out::println);
+        System.out.printf(
+                Locale.ROOT,
+                "all healthy after %.1f s; './highwater down' stops it%n",
+                (System.nanoTime() - begin) / 1e9);
+        return 0;
     }
 
     /// Stops the platform of a directory, even if another process started it.
@@ -120,7 +111,7 @@ public final class Platform {
         return 0;
     }
 
-    private int run(long begin, Duration healthTimeout) {
+    private int run(Duration healthTimeout) {
         var all = new Parts(installation, ports).all();
         var parts =
                 all.stream().filter(part -> part.kind() != Part.Kind.EXTERNAL).toList();
@@ -131,19 +122,24 @@ public final class Platform {
                     .collect(Collectors.toCollection(ArrayList::new));
             Runtime.getRuntime().addShutdownHook(new Thread(this::requestStopAndWait));
             narrator.start();
+            var archiver = Thread.ofPlatform()
+                    .name("archiver")
+                    .unstarted(() -> new Launcher(installation).prepareNextStart(narrator::say));
             try {
-                startAll(supervised, narrator, begin, healthTimeout);
-                narrator.say(String.format(
-                        Locale.ROOT,
-                        "all healthy after %.1f s\n%s\nCtrl-C stops it",
-                        (System.nanoTime() - begin) / 1e9,
-                        Status.table(all)));
+                var report = new StartReport(directory);
+                report.clear();
+                var startup = new Startup(directory, narrator, report, stopRequested, healthTimeout);
+                if (!startAll(supervised, startup)) {
+                    return 0;
+                }
+                narrator.say(
+                        "all healthy after %s\n%s\nCtrl-C stops it".formatted(startup.elapsed(), Status.table(all)));
+                report.end(StartReport.Outcome.HEALTHY);
+                archiver.start();
                 tokenHint().ifPresent(narrator::say);
                 while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
                     startAddedBrokers(supervised, narrator);
                 }
-                return 0;
-            } catch (StopRequestedException e) {
                 return 0;
             } catch (PlatformException e) {
                 narrator.say(String.valueOf(e.getMessage()));
@@ -152,7 +148,9 @@ public final class Platform {
                 Thread.currentThread().interrupt();
                 return 1;
             } finally {
+                archiver.interrupt();
                 stopAll(supervised, narrator);
+                awaitEnd(archiver);
                 directory.removeRunner();
             }
         }
@@ -205,7 +203,7 @@ public final class Platform {
         if (!now.isBrokerBundled()) {
             return;
         }
-        var running = supervised.stream().map(part -> part.part().name()).toList();
+        var running = supervised.stream().map(SupervisedPart::name).toList();
         for (Part broker : new Parts(installation, now).brokers()) {
             if (!running.contains(broker.name())) {
                 narrator.say("starting " + broker.name());
@@ -217,71 +215,30 @@ public final class Platform {
         }
     }
 
-    private void startAll(List<SupervisedPart> parts, Narrator narrator, long begin, Duration healthTimeout)
-            throws InterruptedException {
+    /// Returns false if it was asked to stop.
+    private boolean startAll(List<SupervisedPart> parts, Startup startup) throws InterruptedException {
         var plan = new Parts(installation, ports);
         plan.writeSecrets();
-        var infrastructure = ofKind(parts, Part.Kind.INFRASTRUCTURE);
-        narrator.say("starting " + names(infrastructure));
-        infrastructure.forEach(SupervisedPart::start);
-        awaitWell(infrastructure, narrator, begin, healthTimeout);
+        if (!startup.startInfrastructure(ofKind(parts, Part.Kind.INFRASTRUCTURE))) {
+            return false;
+        }
         if (DatabaseScript.runOnce(
                 ports.of(Ports.POSTGRES), directory.secrets().postgresLogin(), installation.databaseScript())) {
-            narrator.say("created the databases");
+            startup.say("created the databases");
         }
         if (directory.secrets().isSecured()) {
             plan.createUsers();
-            narrator.say(
+            startup.say(
                     "secured; keys and passwords are in " + directory.secrets().folder());
         }
         if (!ports.hasConnect()
                 && ConnectSlot.drop(
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
-            narrator.say("dropped the replication slot of an earlier start with --connect");
+            startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        var services = ofKind(parts, Part.Kind.SERVICE);
-        narrator.say("starting " + names(services));
-        services.forEach(SupervisedPart::start);
-        awaitWell(services, narrator, begin, healthTimeout);
-    }
-
-    private void awaitWell(List<SupervisedPart> parts, Narrator narrator, long begin, Duration healthTimeout)
-            throws InterruptedException {
-        var waiting = new ArrayList<>(parts);
-        while (!waiting.isEmpty()) {
-            for (SupervisedPart part : List.copyOf(waiting)) {
-                if (part.part().health().isWell()) {
-                    waiting.remove(part);
-                    narrator.say(String.format(
-                            Locale.ROOT,
-                            "%s is healthy after %.1f s",
-                            part.part().name(),
-                            (System.nanoTime() - begin) / 1e9));
-                }
-            }
-            if (System.nanoTime() - begin > healthTimeout.toNanos()) {
-                throw sick(waiting);
-            }
-            if (!waiting.isEmpty() && stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
-                throw new StopRequestedException();
-            }
-        }
-    }
-
-    private PlatformException sick(List<SupervisedPart> waiting) {
-        var message = new StringBuilder("not healthy in time:");
-        for (SupervisedPart part : waiting) {
-            Path log = directory.log(part.part().name());
-            message.append("\n%s (started %s times): %s; its log ends:\n%s\nread on in %s"
-                    .formatted(
-                            part.part().name(),
-                            part.restarts() + 1,
-                            part.part().health().complaint(),
-                            lastLines(log, LINES_OF_A_SICK_PART),
-                            log));
-        }
-        return new PlatformException(message.append("\nOn a slow machine give it longer: --health-timeout SECONDS")
-                .toString());
+        return startup.startServices(ofKind(parts, Part.Kind.SERVICE).stream()
+                .sorted(Comparator.comparingInt(part -> Parts.START_ORDER.indexOf(part.name())))
+                .toList());
     }
 
     /// Services first, all at once; then what they stand on.
@@ -293,15 +250,17 @@ public final class Platform {
     }
 
     private static void stopTogether(List<SupervisedPart> parts) {
-        var threads = parts.stream()
+        parts.stream()
                 .map(part -> Thread.ofPlatform().start(part::stop))
-                .toList();
-        for (Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+                .toList()
+                .forEach(Platform::awaitEnd);
+    }
+
+    private static void awaitEnd(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -367,57 +326,7 @@ public final class Platform {
         return lock;
     }
 
-    private Process launchRunner(Duration healthTimeout) {
-        directory.rotateLog("runner");
-        var command = new ArrayList<>(List.of(
-                installation.java().toString(),
-                "-XX:+UseSerialGC",
-                "-Xmx96m",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                installation.runnerJar().toString(),
-                "up",
-                "--data",
-                directory.root().toString(),
-                "--health-timeout",
-                String.valueOf(healthTimeout.toSeconds())));
-        if (!installation.classArchives()) {
-            command.add("--no-class-archives");
-        }
-        if (!ports.isBrokerBundled()) {
-            command.addAll(List.of("--bootstrap-servers", ports.bootstrapServers()));
-        }
-        ports.byName().forEach((name, port) -> command.addAll(List.of("--port", name + "=" + port)));
-        try {
-            return new ProcessBuilder(command)
-                    .redirectInput(
-                            ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                    // The story is in a file of its own.
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(directory.log("runner").toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new PlatformException("cannot start a runner: " + e.getMessage(), e);
-        }
-    }
-
     private static List<SupervisedPart> ofKind(List<SupervisedPart> parts, Part.Kind kind) {
         return parts.stream().filter(part -> part.part().kind() == kind).toList();
     }
-
-    private static String names(List<SupervisedPart> parts) {
-        return String.join(", ", parts.stream().map(part -> part.part().name()).toList());
-    }
-
-    private static String lastLines(Path log, int count) {
-        try {
-            List<String> lines = Files.exists(log) ? Files.readAllLines(log, StandardCharsets.UTF_8) : List.of();
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
-        } catch (IOException e) {
-            return "(" + log + " cannot be read: " + e.getMessage() + ")";
-        }
-    }
-
-    /// Ctrl-C came while the parts were starting.
-    private static final class StopRequestedException extends RuntimeException {}
 }

@@ -8,11 +8,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One part and the thread that watches it: starts it, and starts it again with growing pauses when it ends by itself.
 ///
-/// Thread-safety: [#start] and [#stop] are called by one owner; [#restarts] by any thread.
+/// Thread-safety: [#start] and [#stop] are called by one owner; all else by any thread.
 final class SupervisedPart {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
@@ -20,7 +21,6 @@ final class SupervisedPart {
     /// A part that lived this long has recovered: its next end starts with the first pause again.
     private static final Duration STEADY = Duration.ofSeconds(30);
 
-    /// A part's first stop also writes its class archive, all parts at once: some ten seconds on two cores.
     private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(45);
 
     private final Part part;
@@ -39,6 +39,24 @@ final class SupervisedPart {
 
     Part part() {
         return part;
+    }
+
+    String name() {
+        return part.name();
+    }
+
+    /// Whether the runner still unpacks or initialises what the first process needs.
+    boolean isPreparing() {
+        return process.get() == null && restarts.get() == 0;
+    }
+
+    /// Of its process and that one's children; zero while it has none.
+    Duration processorTime() {
+        return Stream.ofNullable(process.get())
+                .filter(Process::isAlive)
+                .flatMap(running -> Stream.concat(Stream.of(running.toHandle()), running.descendants()))
+                .flatMap(each -> each.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     int restarts() {

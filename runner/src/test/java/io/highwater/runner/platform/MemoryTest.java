@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class MemoryTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void aProcessTakesAtLeastWhatItsHeapHolds() {
         byte[] held = new byte[32 << 20];
         Arrays.fill(held, (byte) 1);

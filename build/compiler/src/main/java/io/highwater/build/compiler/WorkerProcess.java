@@ -30,7 +30,8 @@ final class WorkerProcess {
     /// @throws IOException if the process cannot be started, or ends without an answer
     synchronized Outcome compile(List<String> arguments) throws IOException {
         if (process == null || !process.isAlive()) {
-            process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
+            process =
+                    new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
         }
         try {
             var request = new ObjectOutputStream(process.getOutputStream());

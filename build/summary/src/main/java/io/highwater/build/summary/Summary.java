@@ -17,7 +17,8 @@ public final class Summary {
     /// @param arguments the checkout, and when the build began (ISO 8601)
     public static void main(String[] arguments) throws IOException {
         String summary = of(Reports.read(Path.of(arguments[0]), Instant.parse(arguments[1])));
-        // Printed when Maven ends, below its list of modules, which fills a screen. This thread's group is gone by then.
+        // Printed when Maven ends, below its list of modules, which fills a screen. By then this thread's
+        // group is gone.
         ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();
         Runtime.getRuntime().addShutdownHook(new Thread(maven, () -> System.out.print(summary)));
     }

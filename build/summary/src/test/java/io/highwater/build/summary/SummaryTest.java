@@ -21,13 +21,16 @@ class SummaryTest {
         report("a/target/surefire-reports/TEST-1.xml", BEGIN, """
             <testcase classname="shop.CartTest"/>
             <testcase classname="shop.CartTest"><failure/></testcase>
-            <testcase classname="shop.CartTest"><skipped message="not on Mondays"/></testcase>""");
+            <testcase classname="shop.CartTest"><skipped message="not on Mondays"/></testcase>\
+            """);
         report("libs/b/target/failsafe-reports/TEST-2.xml", BEGIN, """
             <testcase classname="shop.KcatIT"><skipped>TestAbortedException: needs the package kcat
                 at shop.KcatIT</skipped></testcase>
-            <testcase classname="shop.LoginIT"><skipped message="needs the package kcat: not on the PATH"/></testcase>""");
+            <testcase classname="shop.LoginIT"><skipped message="needs the package kcat: not on the PATH"/></testcase>\
+            """);
         report("a/target/failsafe-reports/TEST-3.xml", BEGIN.minusSeconds(1), """
-            <testcase classname="shop.EarlierIT"><skipped/></testcase>""");
+            <testcase classname="shop.EarlierIT"><skipped/></testcase>\
+            """);
 
         assertThat(Summary.of(Reports.read(checkout, BEGIN)).lines())
                 .containsExactly(

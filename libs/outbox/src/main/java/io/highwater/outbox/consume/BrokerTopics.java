@@ -6,6 +6,7 @@ import io.highwater.outbox.outage.OutageLog;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -24,11 +26,15 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 final class BrokerTopics {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /// A process that starts on a busy machine misses its time limit now and then, through no fault of the cluster.
+    private static final int TIMEOUTS_OF_A_START = 3;
+
     private final String cluster;
     private final Map<String, Object> adminSettings;
     private final Collection<NewTopic> topics;
     private final Rights rights;
     private final OutageLog outages;
+    private int timeouts;
 
     /// @param cluster its address, for the log
     BrokerTopics(
@@ -64,11 +70,11 @@ final class BrokerTopics {
         } catch (ExecutionException e) {
             // A cluster's nodes hear of a new topic one after the other: nothing to report.
             if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                outages.because(explain(e));
+                report(e);
             }
             return false;
         } catch (KafkaException e) {
-            outages.because(explain(e));
+            report(e);
             return false;
         }
     }
@@ -93,12 +99,14 @@ final class BrokerTopics {
         }
     }
 
-    private String explain(Exception thrown) throws InterruptedException {
+    private void report(Exception thrown) throws InterruptedException {
+        Optional<String> complaint = new ClusterProbe(cluster, adminSettings).connectionComplaint();
+        if (complaint.isEmpty() && thrown.getCause() instanceof TimeoutException && ++timeouts <= TIMEOUTS_OF_A_START) {
+            return;
+        }
         var protocol =
                 String.valueOf(adminSettings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT"));
-        return new ClusterProbe(cluster, adminSettings)
-                .complaint()
-                .orElseGet(() -> Complaint.of(thrown, cluster, protocol));
+        outages.because(complaint.orElseGet(() -> Complaint.of(thrown, cluster, protocol)));
     }
 
     /// Settings of an admin client that gives up early enough to say what it waits for.

@@ -16,6 +16,9 @@ import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 public final class Subscriptions implements SmartLifecycle {
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);
 
+    /// The broker has just answered when the consumers start. On a busy machine they need a while to connect.
+    private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(30);
+
     private final Supplier<BrokerTopics> topics;
     private final Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers;
     private final OutageLog outages;
@@ -70,11 +73,14 @@ public final class Subscriptions implements SmartLifecycle {
         try {
             topics.get().await();
             startAll(members);
+            Instant connectedBy = clock.instant().plus(TIME_TO_CONNECT);
             while (!members.isEmpty()) {
                 Thread.sleep(WATCH_PERIOD);
                 startStopped();
                 noteListening(members);
-                watchConnections(members);
+                if (listeningSince != null || clock.instant().isAfter(connectedBy)) {
+                    watchConnections(members);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,4 +1,4 @@
-package io.highwater.runner.platform;
+package io.highwater.runner.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -15,18 +16,17 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class UnpackedJarTest {
+class ProgramsTest {
     @TempDir
     private Path target;
 
     @Test
-    void theApplicationIsOnePlainJarAndItsLibrariesLieBesideIt() throws IOException {
-        Path program = UnpackedJar.unpackOnce(bootJar("classes"));
+    void theApplicationIsOnePlainJarThatNamesItsLibraries() throws IOException {
+        Program program = programs().of(bootJar("classes", "library a"));
 
-        try (var jar = new JarFile(program.toFile())) {
-            Attributes attributes = jar.getManifest().getMainAttributes();
-            assertThat(attributes.getValue("Main-Class")).isEqualTo("shop.Application");
-            assertThat(attributes.getValue("Class-Path")).isEqualTo("lib/b.jar lib/a.jar");
+        assertThat(program.mainClass()).isEqualTo("shop.Application");
+        assertThat(program.libraries()).map(Files::readString).containsExactly("library b", "library a");
+        try (var jar = new JarFile(program.jar().toFile())) {
             assertThat(jar.stream().map(JarEntry::getName))
                     .containsExactlyInAnyOrder(
                             "META-INF/MANIFEST.MF",
@@ -36,37 +36,46 @@ class UnpackedJarTest {
                             "shop/",
                             "shop/Application.class");
         }
-        assertThat(program.resolveSibling("lib/a.jar")).hasContent("library a");
-        assertThat(program.resolveSibling("lib/b.jar")).hasContent("library b");
     }
 
     @Test
     void whatIsUnpackedIsNotUnpackedAgain() throws IOException {
-        Path jar = bootJar("classes");
-        Path program = UnpackedJar.unpackOnce(jar);
-        Path archive = Files.writeString(program.resolveSibling("order-service.jsa"), "archive");
+        Path jar = bootJar("classes", "library a");
+        Program program = programs().of(jar);
+        Files.writeString(program.libraries().getFirst(), "as it was left");
 
-        assertThat(UnpackedJar.unpackOnce(jar)).isEqualTo(program);
-        assertThat(archive).exists();
+        assertThat(programs().of(jar)).isEqualTo(program);
+        assertThat(programs().of(program.jar())).isEqualTo(program);
+        assertThat(program.libraries().getFirst()).hasContent("as it was left");
+    }
+
+    @Test
+    void programsShareALibraryOnlyIfItsContentIsTheSame() throws IOException {
+        Program first = programs().of(bootJar("classes", "library a"));
+
+        assertThat(programs().of(bootJar("other classes", "library a")).includes(first))
+                .isTrue();
+        assertThat(programs().of(bootJar("classes", "library A")).includes(first))
+                .isFalse();
     }
 
     @Test
     void aRebuiltJarOfTheSameSizeTakesThePlaceOfTheOldOne() throws IOException {
-        Path old = UnpackedJar.unpackOnce(bootJar("classes"));
+        Program old = programs().of(bootJar("classes", "library a"));
+        Program rebuilt = programs().of(bootJar("CLASSES", "library A"));
 
-        Path rebuilt = UnpackedJar.unpackOnce(bootJar("CLASSES"));
+        programs().keepOnly(List.of(rebuilt));
 
-        assertThat(rebuilt.getParent()).isNotEqualTo(old.getParent());
-        assertThat(old.getParent()).doesNotExist();
-        try (var files = Files.list(target)) {
-            assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder(
-                            "order-service.jar",
-                            rebuilt.getParent().getFileName().toString());
-        }
+        assertThat(List.of(old.jar(), old.libraries().getLast())).noneMatch(Files::exists);
+        assertThat(rebuilt.jar()).exists();
+        assertThat(rebuilt.libraries()).allMatch(Files::exists);
     }
 
-    private Path bootJar(String classContent) throws IOException {
+    private Programs programs() {
+        return new Programs(target.resolve("un packed"));
+    }
+
+    private Path bootJar(String classContent, String libraryContent) throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes()
@@ -83,7 +92,7 @@ class UnpackedJarTest {
         entries.put("BOOT-INF/classes/shop/Application.class", classContent);
         entries.put("BOOT-INF/lib/", "");
         entries.put("BOOT-INF/lib/b.jar", "library b");
-        entries.put("BOOT-INF/lib/a.jar", "library a");
+        entries.put("BOOT-INF/lib/a.jar", libraryContent);
         entries.put("BOOT-INF/classpath.idx", "index");
         Path jar = target.resolve("order-service.jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {

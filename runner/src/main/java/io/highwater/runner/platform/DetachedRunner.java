@@ -1,0 +1,77 @@
+package io.highwater.runner.platform;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A runner in the background, as `up --detach` starts it.
+record DetachedRunner(Installation installation, RunDirectory directory, Ports ports) {
+    private static final long POLL_MS = 100;
+    private static final int LINES_OF_A_FAILURE = 40;
+
+    /// Starts it and prints how its start goes. Returns when all parts are healthy.
+    ///
+    /// @throws PlatformException if the start stands still for `patience`, or the runner ends
+    void start(Duration patience, PrintStream out) throws InterruptedException {
+        var report = new StartReport(directory);
+        report.clear();
+        Process runner = launch(patience);
+        int printed = 0;
+        Optional<StartReport.Outcome> outcome;
+        do {
+            Thread.sleep(POLL_MS);
+            outcome = report.outcome();
+            List<String> lines = report.lines();
+            lines.stream().skip(printed).forEach(out::println);
+            printed = lines.size();
+        } while (outcome.isEmpty() && runner.isAlive());
+        if (outcome.isEmpty()) {
+            System.err.println(Logs.lastLines(directory.log("platform"), LINES_OF_A_FAILURE));
+            System.err.println(Logs.lastLines(directory.log("runner"), LINES_OF_A_FAILURE));
+            throw new PlatformException(
+                    "the platform did not become healthy; its logs are in " + directory.folder("logs"));
+        }
+        if (outcome.get() == StartReport.Outcome.STANDS_STILL) {
+            throw new PlatformException("the platform did not become healthy, and runs on. './highwater status' shows"
+                    + " its parts, './highwater down' stops it; its logs are in " + directory.folder("logs"));
+        }
+    }
+
+    private Process launch(Duration patience) {
+        directory.rotateLog("runner");
+        var command = new ArrayList<>(List.of(
+                installation.java().toString(),
+                "-XX:+UseSerialGC",
+                "-Xmx96m",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                installation.runnerJar().toString(),
+                "up",
+                "--data",
+                directory.root().toString(),
+                "--health-timeout",
+                String.valueOf(patience.toSeconds())));
+        if (!installation.classArchives()) {
+            command.add("--no-class-archives");
+        }
+        if (!ports.isBrokerBundled()) {
+            command.addAll(List.of("--bootstrap-servers", ports.bootstrapServers()));
+        }
+        ports.byName().forEach((name, port) -> command.addAll(List.of("--port", name + "=" + port)));
+        try {
+            return new ProcessBuilder(command)
+                    .redirectInput(
+                            ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+                    // The story is in a file of its own.
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(directory.log("runner").toFile())
+                    .start();
+        } catch (IOException e) {
+            throw new PlatformException("cannot start a runner: " + e.getMessage(), e);
+        }
+    }
+}

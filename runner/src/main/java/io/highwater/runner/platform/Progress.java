@@ -1,0 +1,103 @@
+package io.highwater.runner.platform;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The start of some parts: decides which is next, and whether the start still gets on. Pure: times are arguments, in
+/// nanoseconds of one clock.
+///
+/// ```
+/// QUEUED → WORKING ⇄ IDLE
+///             ↓       ↓
+///              HEALTHY
+/// ```
+///
+/// Only a few parts work at a time. More would finish no sooner, and starve each other until their clients time out. A
+/// part that is idle waits for something, or fails again and again, and makes room for the next.
+final class Progress {
+    /// A JVM that starts takes all the processor time it gets; one that waits takes about a hundredth of a core.
+    private static final int WORKING_SHARE = 25;
+
+    /// Ten times what a start takes. A part that has used more is in a loop.
+    private static final Duration MOST_WORK = Duration.ofMinutes(3);
+
+    private static final int MOST_RESTARTS = 2;
+
+    private final Map<String, Start> starts = new LinkedHashMap<>();
+    private final int atOnce;
+    private final Duration patience;
+    private long progressNs;
+
+    enum State {
+        QUEUED,
+        WORKING,
+        IDLE,
+        HEALTHY
+    }
+
+    private record Start(State state, Duration processorTime, long sinceNs) {}
+
+    /// @param parts    in the order in which they are to start
+    /// @param patience how long no part may work or become healthy
+    Progress(List<String> parts, int atOnce, Duration patience, long nowNs) {
+        parts.forEach(part -> starts.put(part, new Start(State.QUEUED, Duration.ZERO, nowNs)));
+        this.atOnce = atOnce;
+        this.patience = patience;
+        this.progressNs = nowNs;
+    }
+
+    /// The parts that the caller must start now.
+    List<String> takeDue(long nowNs) {
+        List<String> due = parts(State.QUEUED).stream()
+                .limit(Math.max(0, atOnce - parts(State.WORKING).size()))
+                .toList();
+        due.forEach(part -> advance(part, new Start(State.WORKING, Duration.ZERO, nowNs)));
+        return due;
+    }
+
+    /// The runner itself works for a part that has no process yet.
+    void preparing(String part, long nowNs) {
+        advance(part, new Start(State.WORKING, Duration.ZERO, nowNs));
+    }
+
+    /// To be told every few seconds of each part that has started and is not healthy.
+    ///
+    /// @param processorTime of its current process; zero while it has none
+    void measured(String part, Duration processorTime, int restarts, long nowNs) {
+        Start before = starts.getOrDefault(part, new Start(State.IDLE, Duration.ZERO, nowNs));
+        boolean works = restarts <= MOST_RESTARTS
+                && processorTime.compareTo(MOST_WORK) < 0
+                && processorTime.minus(before.processorTime()).toNanos() > (nowNs - before.sinceNs()) / WORKING_SHARE;
+        if (works) {
+            advance(part, new Start(State.WORKING, processorTime, nowNs));
+        } else {
+            starts.put(part, new Start(State.IDLE, processorTime, nowNs));
+        }
+    }
+
+    void healthy(String part, long nowNs) {
+        advance(part, new Start(State.HEALTHY, Duration.ZERO, nowNs));
+    }
+
+    List<String> parts(State... states) {
+        return starts.entrySet().stream()
+                .filter(start -> List.of(states).contains(start.getValue().state()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    boolean isDone() {
+        return parts(State.HEALTHY).size() == starts.size();
+    }
+
+    boolean standsStill(long nowNs) {
+        return !isDone() && parts(State.WORKING).isEmpty() && nowNs - progressNs > patience.toNanos();
+    }
+
+    private void advance(String part, Start start) {
+        starts.put(part, start);
+        progressNs = start.sinceNs();
+    }
+}

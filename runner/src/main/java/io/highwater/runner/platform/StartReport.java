@@ -1,0 +1,75 @@
+package io.highwater.runner.platform;
+
+import io.highwater.files.FileFault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The files in `run/` through which a runner tells `up --detach` how its start goes.
+record StartReport(RunDirectory directory) {
+    enum Outcome {
+        HEALTHY,
+        STANDS_STILL
+    }
+
+    /// Removes the report of an earlier start.
+    void clear() {
+        try {
+            for (Outcome outcome : Outcome.values()) {
+                Files.deleteIfExists(marker(outcome));
+            }
+            Files.writeString(story(), "");
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    void add(String line) {
+        try {
+            Files.writeString(story(), line + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    void end(Outcome outcome) {
+        try {
+            Files.writeString(marker(outcome), "");
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /// All whole lines so far.
+    List<String> lines() {
+        try {
+            String text = Files.readString(story());
+            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /// Empty while the start goes on.
+    Optional<Outcome> outcome() {
+        return Stream.of(Outcome.values())
+                .filter(outcome -> Files.exists(marker(outcome)))
+                .findFirst();
+    }
+
+    private Path story() {
+        return directory.folder("run").resolve("start.txt");
+    }
+
+    private Path marker(Outcome outcome) {
+        return directory.folder("run").resolve("start." + outcome);
+    }
+
+    private PlatformException unusable(IOException cause) {
+        return new PlatformException("cannot use " + story() + ": " + FileFault.reason(story(), cause), cause);
+    }
+}

@@ -1,0 +1,113 @@
+package io.highwater.runner.program;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+
+/// Spring Boot jars, taken apart into one folder: each application in a plain jar, and each library once in `lib`. The
+/// JVM can archive only classes of a plain class path.
+///
+/// Names follow from the content, because the build gives all jars one and the same date. So a rebuilt jar is unpacked
+/// anew, and two programs have the same library only if it is the same file.
+///
+/// Thread-safety: safe, also beside other processes.
+public record Programs(Path folder) {
+    private static final String CLASSES = "BOOT-INF/classes/";
+    private static final String LIBRARIES = "BOOT-INF/lib/";
+
+    /// Unpacks a jar unless that has been done. In an archive of the platform it is plain already.
+    public Program of(Path jar) throws IOException {
+        try (var packed = new JarFile(jar.toFile())) {
+            if (packed.getEntry(CLASSES) == null) {
+                return Program.read(jar);
+            }
+            var classPath = new ArrayList<String>();
+            for (JarEntry library : packed.stream().filter(Programs::isLibrary).toList()) {
+                String name = "lib/%s-%s"
+                        .formatted(
+                                fingerprint(Stream.of(library)),
+                                library.getName().substring(LIBRARIES.length()));
+                WholeFile.createUnlessThere(folder.resolve(name), out -> copy(packed, library, out));
+                classPath.add(name);
+            }
+            Path plain = folder.resolve(fingerprint(packed.stream()) + "-" + jar.getFileName());
+            WholeFile.createUnlessThere(plain, out -> writeApplication(packed, classPath, out));
+            return Program.read(plain);
+        }
+    }
+
+    /// Deletes what earlier builds have left. A process that still runs from such a file keeps it.
+    public void keepOnly(List<Program> programs) throws IOException {
+        if (programs.stream().noneMatch(program -> program.jar().startsWith(folder))) {
+            return;
+        }
+        var needed = new HashSet<Path>();
+        for (Program program : programs) {
+            needed.add(program.jar());
+            needed.addAll(program.libraries());
+        }
+        try (var files = Files.walk(folder)) {
+            for (Path file : files.filter(file -> file.toString().endsWith(".jar") && !needed.contains(file))
+                    .toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    private static boolean isLibrary(JarEntry entry) {
+        return entry.getName().startsWith(LIBRARIES) && !entry.isDirectory();
+    }
+
+    /// Names and checksums are in the jar's directory, so this costs next to nothing.
+    private static String fingerprint(Stream<JarEntry> entries) {
+        return Fingerprint.of(entries.map(entry -> entry.getName() + " " + entry.getCrc() + " " + entry.getSize()));
+    }
+
+    private static void writeApplication(JarFile packed, List<String> classPath, OutputStream out) throws IOException {
+        try (var jar = new JarOutputStream(out, manifest(packed.getManifest(), classPath))) {
+            // A service with a META-INF of its own has that folder twice: among its classes, and at the packed jar's
+            // top.
+            var written = new HashSet<>(List.of(JarFile.MANIFEST_NAME));
+            for (JarEntry entry :
+                    packed.stream().filter(Programs::isOfTheApplication).toList()) {
+                String name = entry.getName().replaceFirst("^" + CLASSES, "");
+                if (written.add(name)) {
+                    jar.putNextEntry(new JarEntry(name));
+                    copy(packed, entry, jar);
+                }
+            }
+        }
+    }
+
+    /// Not Spring Boot's loader, which has nothing to load here, nor its indexes. Folders are entries of their own,
+    /// and Spring's search for components needs them.
+    private static boolean isOfTheApplication(JarEntry entry) {
+        String name = entry.getName();
+        return (name.startsWith(CLASSES) && !name.equals(CLASSES)) || name.startsWith("META-INF/");
+    }
+
+    private static Manifest manifest(Manifest packed, List<String> classPath) {
+        var manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.put(Attributes.Name.MAIN_CLASS, packed.getMainAttributes().getValue("Start-Class"));
+        attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", classPath));
+        return manifest;
+    }
+
+    private static void copy(JarFile packed, JarEntry entry, OutputStream out) throws IOException {
+        try (var content = packed.getInputStream(entry)) {
+            content.transferTo(out);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.highwater.runner.program;
+
+import org.jspecify.annotations.NullMarked;
