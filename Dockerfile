@@ -13,8 +13,9 @@ RUN find /source -type f ! -name pom.xml -delete
 # is kept between builds. The stages use it one at a time.
 FROM maven:3.9-eclipse-temurin-25 AS build-broker
 WORKDIR /source
-ENV MAVEN_ARGS="--batch-mode --no-transfer-progress -Pquick -DskipTests"
+ENV MAVEN_ARGS="--batch-mode --no-transfer-progress -Punchecked"
 COPY --from=poms /source ./
+COPY build/compiler build/compiler
 COPY libs/files libs/files
 COPY broker-node broker-node
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \

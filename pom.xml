@@ -78,9 +78,9 @@
     <twilio.version>13.0.1</twilio.version>
     <zstd.version>1.5.7-17</zstd.version>
 
-    <!-- Modules add more JVM arguments if their tests need them. -->
+    <!-- The JVMs of tests live for a minute, and spend much of it on loading classes. Modules may add arguments. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
-    <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+    <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -383,6 +383,75 @@
             <includeOnlyProperties>git.commit.id.abbrev</includeOnlyProperties>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-compiler-plugin</artifactId>
+          <version>3.16.0</version>
+          <configuration>
+            <release>${java.release}</release>
+            <parameters>true</parameters>
+            <!-- Forked, because Maven itself may run on another JDK. -->
+            <fork>true</fork>
+            <failOnWarning>true</failOnWarning>
+            <showWarnings>true</showWarnings>
+            <annotationProcessorPaths>
+              <path>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </path>
+              <path>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </path>
+            </annotationProcessorPaths>
+            <compilerArgs>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J${jvm.pages}</arg>
+              <!-- Standard output is for the answers of build/compiler. -->
+              <arg>-J-Xlog:disable</arg>
+              <arg>-J-XX:+DisplayVMOutputToStderr</arg>
+              <!-- The optimising compiler would cost more than it saves within one build. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <!-- Of the compiler's own classes. -->
+              <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+              <arg>-J-XX:-BytecodeVerificationRemote</arg>
+            </compilerArgs>
+          </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
+                </compilerArgs>
+                <proc>none</proc>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -431,74 +500,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
-        <configuration>
-          <release>${java.release}</release>
-          <parameters>true</parameters>
-          <!-- Forked, because Maven itself may run on another JDK. -->
-          <fork>true</fork>
-          <failOnWarning>true</failOnWarning>
-          <showWarnings>true</showWarnings>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
-          <compilerArgs>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J${jvm.pages}</arg>
-            <!-- Standard output is for the answers of build/compiler. -->
-            <arg>-J-Xlog:disable</arg>
-            <arg>-J-XX:+DisplayVMOutputToStderr</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <!-- Of the compiler's own classes. -->
-            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-            <arg>-J-XX:-BytecodeVerificationRemote</arg>
-          </compilerArgs>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
-              </compilerArgs>
-              <proc>none</proc>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
@@ -540,22 +541,24 @@
         </file>
       </activation>
       <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerId>java</compilerId>
-            </configuration>
-            <dependencies>
-              <dependency>
-                <groupId>io.highwater</groupId>
-                <artifactId>warm-compiler</artifactId>
-                <version>${project.version}</version>
-              </dependency>
-            </dependencies>
-          </plugin>
-        </plugins>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>java</compilerId>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>io.highwater</groupId>
+                  <artifactId>warm-compiler</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <!-- A build starts a hundred JVMs. With huge pages each takes far fewer page faults; only Linux has the option. -->
@@ -583,6 +586,64 @@
       <properties>
         <format.skip>true</format.skip>
       </properties>
+    </profile>
+    <!-- For ./highwater and the images: only the programs, without tests and without Error Prone. -->
+    <profile>
+      <id>unchecked</id>
+      <properties>
+        <format.skip>true</format.skip>
+        <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>unchecked</id>
+                  <goals>
+                    <goal>compile</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <!-- Without its record of the last compilation, the next checked build compiles the module again. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>forget-checks</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Sources from an archive, or in an image. -->
