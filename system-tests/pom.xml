@@ -223,7 +223,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- ChaosIT last: the other tests get a platform on which nothing was killed. -->
+          <!-- The platform has Connect until ConsoleIT secures it, and nothing is killed before. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <runner.jar>${project.basedir}/../runner/target/runner.jar</runner.jar>

@@ -158,7 +158,10 @@ class AccessIT {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka")
+    @DisabledIfSystemProperty(
+            named = "system.cluster",
+            matches = "apache-kafka",
+            disabledReason = "needs the bundled brokers")
     void aServiceSeesItsOwnTopicsAndCannotForgeEvents() throws Exception {
         Map<String, Object> client = platform.kafka();
         client.putAll(AccessSettings.clientProperties(

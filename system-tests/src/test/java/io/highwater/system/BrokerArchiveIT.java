@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// The broker alone, by the scripts that people know from Apache Kafka.
-@EnabledIfSystemProperty(named = "archives", matches = ".+")
+@EnabledIfSystemProperty(named = "archives", matches = ".+", disabledReason = "needs -Parchives")
 class BrokerArchiveIT {
     private final Path home = Archive.unpack("highwater-broker-*.tar.gz");
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Two Connect workers run Debezium and the sink while workers and brokers are killed. This takes minutes, so it runs
-/// only when it is named: `-Dit.test=ConnectTrials -Dplatform.connect=true`.
+/// only when it is named: `-Dit.test=ConnectTrials`.
 @ExtendWith(PlatformLifecycle.class)
 class ConnectTrials {
     private static final Duration PATIENCE = Duration.ofMinutes(4);

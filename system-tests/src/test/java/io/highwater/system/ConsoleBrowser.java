@@ -1,7 +1,6 @@
 package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser;
@@ -13,14 +12,11 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.Ports;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// The machine's Chromium, pointed at the console of a platform.
 final class ConsoleBrowser implements AutoCloseable {
@@ -39,7 +35,7 @@ final class ConsoleBrowser implements AutoCloseable {
     private final List<String> faults = new ArrayList<>();
 
     ConsoleBrowser(Platform platform) {
-        Path chromium = chromium();
+        Path chromium = Installed.chromium().orElseThrow(() -> new AssertionError("chromium is not on the PATH"));
         address = Addresses.local(platform.directory().ports()).of(Ports.CONSOLE);
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -49,16 +45,6 @@ final class ConsoleBrowser implements AutoCloseable {
                         .setExecutablePath(chromium)
                         .setArgs(List.of("--disable-gpu", "--disable-quic")));
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MS);
-    }
-
-    private static Path chromium() {
-        var found = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome")
-                        .map(name -> Path.of(folder, name)))
-                .filter(Files::isExecutable)
-                .findFirst();
-        assumeTrue(found.isPresent() || System.getenv("CI") != null, "chromium is not on the PATH");
-        return found.orElseThrow(() -> new AssertionError("chromium is not on the PATH"));
     }
 
     /// With cookies of its own.

@@ -34,10 +34,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /// The console of the secured platform, in a browser. No test reloads a page to see a change.
+@EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @ExtendWith(PlatformLifecycle.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleIT {
@@ -216,7 +218,7 @@ class ConsoleIT {
 
     @Test
     void aBrokerIsKilledAndComesBack() {
-        assumeTrue(platform.directory().ports().isBrokerBundled(), "the runner has not started this cluster");
+        assumeTrue(platform.directory().ports().isBrokerBundled(), "needs the bundled brokers");
         page.navigate("/break");
         Locator broker = page.locator("#part-broker-2");
 

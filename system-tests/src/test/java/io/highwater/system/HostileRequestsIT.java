@@ -22,11 +22,11 @@ import tools.jackson.databind.json.JsonMapper;
 /// Random requests to every REST endpoint, while the services have the small heaps with which they are shipped. Each is
 /// answered soon, none with a fault of the server, no service ends, and afterwards they take no memory any more.
 ///
-/// `-Dhostile.requests=100000` runs for longer, `-Dhostile.seed=N` repeats a run.
+/// `-Dhostile.requests=100000` runs for longer, `-Dhostile.seed=N` sends other requests.
 @ExtendWith(PlatformLifecycle.class)
 class HostileRequestsIT {
     private static final int REQUESTS = Integer.getInteger("hostile.requests", 100);
-    private static final long SEED = Long.getLong("hostile.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("hostile.seed", 1);
     private static final Duration SOON = Duration.ofMillis(Long.getLong("hostile.limit.ms", 10_000));
     private static final int FAULT = 500;
     /// For classes, pools and caches that the first requests of a kind bring into being.

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A platform full of unfinished orders moves from the bundled broker to Apache Kafka.
-@EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka")
+@EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 class MoveToApacheKafkaIT {
     private static final String RUN = "move";
     private static final Duration DURATION = Duration.ofMinutes(1);

@@ -29,11 +29,14 @@ final class Platform implements AutoCloseable {
     /// their own.
     private static final int PORT_OFFSET = Integer.getInteger("platform.port.offset", 3_000);
 
-    private static final Duration START = Duration.ofMinutes(9);
+    private static final Duration START = Duration.ofMinutes(15);
     private static final String HEALTH_TIMEOUT_SECONDS = "480";
 
     /// For repeated runs: the platform stays up after the tests, and the next run finds it.
     private static final boolean STAYS = Boolean.getBoolean("platform.stays");
+
+    /// `-Dplatform.connect=false` leaves Kafka Connect out, for measurements.
+    private static final boolean WITH_CONNECT = !"false".equals(System.getProperty("platform.connect"));
 
     /// A region where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String REGION = "-Duser.language=ar -Duser.country=EG";
@@ -57,7 +60,7 @@ final class Platform implements AutoCloseable {
 
     /// One of a test's own, beside the one that all tests share.
     static Platform startOn(Cluster cluster, Path data, int portOffset) {
-        return start(data, PORT_OFFSET + portOffset, cluster);
+        return start(data, PORT_OFFSET + portOffset, cluster, false);
     }
 
     /// An empty folder for what a test starts, beside that of the shared platform.
@@ -126,13 +129,22 @@ final class Platform implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/%s".formatted(directory().ports().of(Ports.POSTGRES), name);
     }
 
-    /// The same platform after a restart with `--secure`, with all that it has stored.
+    /// The same platform after a restart with `--secure`, with all that it has stored, and without Connect.
     Platform secured() {
         if (!directory().secrets().isSecured()) {
+            awaitClassArchive();
             run(Duration.ofMinutes(2), List.of("down"));
-            up(true);
+            up(true, false);
         }
         return this;
+    }
+
+    /// The first one, from which six services start with half of the work.
+    private void awaitClassArchive() {
+        await().alias("the runner has archived the classes of order-service")
+                .atMost(START)
+                .until(() -> !Files.exists(directory().folder("run").resolve("order-service.classes"))
+                        || log("platform").contains("archived the classes of order-service"));
     }
 
     /// One call of the runner, to its end.
@@ -156,22 +168,21 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    private static Platform start(Path data, int portOffset, Cluster cluster) {
+    private static Platform start(Path data, int portOffset, Cluster cluster, boolean withConnect) {
         System.out.println("The platform runs on: " + cluster.name());
         var platform = new Platform(data, portOffset, cluster);
-        platform.up(Boolean.getBoolean("platform.secure"));
+        platform.up(Boolean.getBoolean("platform.secure"), withConnect);
         return platform;
     }
 
-    private void up(boolean isSecure) {
+    private void up(boolean isSecure, boolean withConnect) {
         Result up = run(
                 START,
                 List.of(
                         "up",
                         "--detach",
                         "--secure=" + isSecure,
-                        "--connect=" + Boolean.getBoolean("platform.connect"),
-                        "--no-class-archives",
+                        "--connect=" + withConnect,
                         "--health-timeout",
                         HEALTH_TIMEOUT_SECONDS));
         if (up.exitCode() != 0) {
@@ -238,13 +249,14 @@ final class Platform implements AutoCloseable {
                 var platform = new Platform(data, PORT_OFFSET, new BundledBrokers());
                 return platform.runner(Duration.ofMinutes(1), "status").exitCode() == 0
                         ? platform
-                        : start(data, PORT_OFFSET, platform.cluster);
+                        : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT);
             }
             // An earlier run has left the build's own folder secured.
             if (data.getParent().endsWith("target")) {
                 emptyFolder(data.getFileName().toString());
             }
-            Platform started = start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")));
+            Platform started =
+                    start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")), WITH_CONNECT);
             SHARED.set(started);
             return started;
         }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Every part of the platform gets through TLS, a login and rights by the settings that
 /// `docs/running-on-kafka.md` names.
-@EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka")
+@EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 class SecuredApacheKafkaIT {
     /// Beside the shared platform.
     private static final int PORT_OFFSET = 2_000;

@@ -10,10 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -60,12 +62,17 @@ final class Topics {
         return ordered;
     }
 
-    /// Records that groups have yet to handle, by group; only those that have some.
+    /// Records that groups have yet to handle, by group; only those that have some. A connector of Kafka Connect
+    /// counts only while it runs: its group stays behind when the platform is started without `--connect`.
     Map<String, Long> backlogs() throws InterruptedException {
         try (var admin = Admin.create(cluster);
                 var backlog = new Backlog(admin, cluster)) {
             var backlogs = new LinkedHashMap<String, Long>();
             for (var group : admin.listGroups().all().get()) {
+                if (group.groupId().startsWith("connect-")
+                        && group.groupState().equals(Optional.of(GroupState.EMPTY))) {
+                    continue;
+                }
                 var positions = backlog.positions(group.groupId());
                 long behind = backlog.between(positions, backlog.ends(positions.keySet()));
                 if (behind > 0) {

@@ -52,9 +52,11 @@ final class SupervisedPart {
 
     /// Of its process and that one's children; zero while it has none.
     Duration processorTime() {
-        return Stream.ofNullable(process.get())
-                .filter(Process::isAlive)
-                .flatMap(running -> Stream.concat(Stream.of(running.toHandle()), running.descendants()))
+        Process running = process.get();
+        if (running == null || !running.isAlive()) {
+            return Duration.ZERO;
+        }
+        return Stream.concat(Stream.of(running.toHandle()), running.descendants())
                 .flatMap(each -> each.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
     }

@@ -1,0 +1,34 @@
+package io.highwater.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The JVM passes over an archive that does not fit without a word, so this looks at the processes.
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
+@DisabledIfSystemProperty(
+        named = "platform.secure",
+        matches = "true",
+        disabledReason = "needs a restart of the platform")
+@ExtendWith(PlatformLifecycle.class)
+class ClassArchiveIT {
+    private final Platform platform = Platform.running().secured();
+
+    @ParameterizedTest
+    @ValueSource(strings = {Ports.ORDER, Ports.SAGA, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
+    void afterARestartTheServicesWithADatabaseShareOneArchive(String service) throws IOException {
+        long pid = platform.directory().process(service).orElseThrow().pid();
+
+        assertThat(Files.readAllLines(Path.of("/proc", Long.toString(pid), "maps")))
+                .anyMatch(mapping -> mapping.matches(".*/class-archives/order-service\\.\\w+\\.jsa"));
+    }
+}
