@@ -580,6 +580,35 @@
         <module>build/archives</module>
       </modules>
     </profile>
+    <!-- The random tests with more of their fixed seeds, and the long variants of others. -->
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <sim.seeds>3000</sim.seeds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <hostile.requests>100000</hostile.requests>
+                <kill.rounds>100</kill.rounds>
+                <chaos.seconds>600</chaos.seconds>
+                <folders.all>true</folders.all>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- For quick builds: compiles and runs tests, but does not check the format. -->
     <profile>
       <id>quick</id>

@@ -27,7 +27,8 @@ public @interface NeedsEngine {
                 case Engine.Offer.Ready(String engine) -> ConditionEvaluationResult.enabled(engine);
                 case Engine.Offer.Unavailable(String reason) -> {
                     System.out.println("[left out] %s: %s".formatted(context.getDisplayName(), reason));
-                    yield ConditionEvaluationResult.disabled(reason);
+                    yield ConditionEvaluationResult.disabled(
+                            "needs a running Docker engine (package docker.io): " + reason);
                 }
             };
         }

@@ -16,6 +16,20 @@ import org.junit.jupiter.api.Assumptions;
 
 /// An external program, run to its end, and its output.
 public record Command(int exitCode, String output) {
+    private static final String KERBEROS =
+            "the packages krb5-kdc, krb5-admin-server, krb5-user and libsasl2-modules-gssapi-mit";
+    public static final String LIBRDKAFKA = "the packages gcc, pkg-config and librdkafka-dev";
+
+    /// Debian's packages for the programs that do not have the name of theirs.
+    private static final Map<String, String> PACKAGES = Map.of(
+            "node", "the packages nodejs and npm",
+            "npm", "the packages nodejs and npm",
+            "cc", LIBRDKAFKA,
+            "pkg-config", LIBRDKAFKA,
+            "kinit", KERBEROS,
+            "/usr/sbin/kdb5_util", KERBEROS,
+            "/usr/sbin/kadmin.local", KERBEROS);
+
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
     /// Runs one of Apache Kafka's own tools by its main class.
@@ -36,7 +50,8 @@ public record Command(int exitCode, String output) {
             assertThat(System.getenv("CI"))
                     .as("%s must be installed on the gate's machine", command.getFirst())
                     .isNull();
-            Assumptions.abort(command.getFirst() + " is not installed");
+            Assumptions.abort(
+                    "needs " + PACKAGES.getOrDefault(command.getFirst(), "the package " + command.getFirst()));
         }
         return run(input, environment, command);
     }

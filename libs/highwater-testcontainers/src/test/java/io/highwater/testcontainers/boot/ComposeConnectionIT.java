@@ -45,7 +45,7 @@ class ComposeConnectionIT {
 
     @Test
     void theApplicationFindsTheBroker() throws Exception {
-        assumeTrue(hasCompose(), "there is an engine, but no `docker compose` on the path");
+        assumeTrue(hasCompose(), "needs the package docker-compose");
         int port = freePort();
         var file = Files.writeString(
                 folder.resolve("compose.yaml"), FILE.formatted(PackagedBroker.imageName(), port, port));

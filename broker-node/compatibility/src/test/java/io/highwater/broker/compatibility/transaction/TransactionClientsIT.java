@@ -238,7 +238,7 @@ class TransactionClientsIT {
     private static String librdkafka() throws Exception {
         String program = WORK.resolve("librdkafka-producers").toString();
         Command flags = Command.installed("", Map.of(), List.of("pkg-config", "--cflags", "--libs", "rdkafka"));
-        Assumptions.assumeTrue(flags.exitCode() == 0 || System.getenv("CI") != null, "librdkafka is not installed");
+        Assumptions.assumeTrue(flags.exitCode() == 0 || System.getenv("CI") != null, "needs " + Command.LIBRDKAFKA);
         var compile = new ArrayList<>(List.of("cc", "-o", program, System.getProperty("librdkafka.program")));
         compile.addAll(List.of(flags.succeeded().output().strip().split(" +")));
         Command.installed("", Map.of(), compile).succeeded();
