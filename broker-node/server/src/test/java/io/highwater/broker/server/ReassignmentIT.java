@@ -49,7 +49,7 @@ class ReassignmentIT {
 
     @BeforeAll
     static void start() {
-        cluster = new RunningCluster(directory, 3, Map.of());
+        cluster = new RunningCluster(directory, 3, Map.of("auto.leader.rebalance.enable", "false"));
     }
 
     @AfterAll

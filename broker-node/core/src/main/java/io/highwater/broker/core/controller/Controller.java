@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 /// record of earlier decisions folded; the caller appends the records of one decision as one batch, folds them,
 /// and only then answers.
 ///
-/// The cluster's state is in the image alone. Beside it, only the time of each broker's last sign of life is kept here:
+/// The cluster's state is in the image alone. Beside it, only deadlines of sessions and leaderships are kept here:
 /// the active controller begins with [#activated], hands in heartbeats and broken connections, and calls [#onTime] at
 /// [#nextDeadlineMs]. Those times are milliseconds of any clock that only goes forward.
 ///
@@ -79,8 +79,7 @@ public final class Controller {
     private final Sessions sessions;
     private final Leaderships leaderships;
     private final List<MetadataRecord> firstUsers;
-    private final long balanceIntervalMs;
-    private long nextBalanceMs = Long.MAX_VALUE;
+    private final BalanceSchedule balance;
 
     /// For a cluster that begins without users.
     public Controller(ControllerSettings settings, RandomGenerator random) {
@@ -98,7 +97,7 @@ public final class Controller {
         this.inSync = new AlterPartitionDecisions(leaderships);
         this.sessions = new Sessions(settings.sessionTimeoutMs(), settings.disconnectGraceMs());
         this.brokers = new BrokerDecisions(sessions, leaderships);
-        this.balanceIntervalMs = settings.balanceIntervalMs();
+        this.balance = new BalanceSchedule(settings.balanceIntervalMs(), settings.balancesPromptly());
     }
 
     /// The first records of a new cluster.
@@ -274,6 +273,8 @@ public final class Controller {
     /// again until `shouldShutDown`: others must lead first.
     public ControllerResult<BrokerHeartbeatResponse> heartbeat(
             MetadataImage image, BrokerHeartbeatRequest request, long nowMs) {
+        // If one broker leads what another should lead, one of the two is not beside the controller and sends these.
+        balance.look(image, nowMs);
         return brokers.heartbeat(image, request, nowMs);
     }
 
@@ -316,7 +317,7 @@ public final class Controller {
                         .map(BrokerImage::id)
                         .toList(),
                 nowMs);
-        nextBalanceMs = balanceIntervalMs == 0 ? Long.MAX_VALUE : nowMs + balanceIntervalMs;
+        balance.begin(nowMs);
     }
 
     /// A connection between this node and a broker broke. The broker is fenced unless it gives a sign of life soon.
@@ -343,16 +344,13 @@ public final class Controller {
         if (!silent.isEmpty()) {
             records.addAll(brokers.fence(image, silent));
         }
-        if (nowMs >= nextBalanceMs) {
-            records.addAll(leaderships.balance(image.apply(records), MAX_BALANCED));
-            nextBalanceMs = nowMs + balanceIntervalMs;
-        }
+        if (nowMs >= balance.nextDeadlineMs()) { records.addAll(leaderships.balance(image.apply(records), balance.takeDue(nowMs), MAX_BALANCED)); }
         return new ControllerResult<>(records, silent);
     }
 
     /// When [#onTime] is due if no broker gives a sign of life before; [Long#MAX_VALUE] for never.
     public long nextDeadlineMs() {
-        return Math.min(nextBalanceMs, sessions.nextDeadlineMs().orElse(Long.MAX_VALUE));
+        return Math.min(balance.nextDeadlineMs(), sessions.nextDeadlineMs().orElse(Long.MAX_VALUE));
     }
 
     // ---- snapshots

@@ -59,4 +59,9 @@ public record ControllerSettings(
         }
         staticBrokerConfig = Map.copyOf(staticBrokerConfig);
     }
+
+    /// Whether a broker that is in sync again leads before the next round. Not where the operator has set the interval.
+    boolean balancesPromptly() {
+        return !staticBrokerConfig.containsKey("leader.imbalance.check.interval.seconds");
+    }
 }

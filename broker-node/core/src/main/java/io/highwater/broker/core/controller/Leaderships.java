@@ -1,5 +1,6 @@
 package io.highwater.broker.core.controller;
 
+import java.util.stream.Collectors;
 import io.highwater.broker.core.controller.PartitionChange.Election;
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.ArrayList;
@@ -104,15 +105,28 @@ final class Leaderships {
 
     /// Gives leaderships back to preferred replicas that can take them.
     ///
-    /// @param limit most leaderships that move
-    List<MetadataRecord> balance(MetadataImage image, int limit) {
+    /// @param brokers those that get theirs
+    /// @param limit   most leaderships that move
+    List<MetadataRecord> balance(MetadataImage image, IntPredicate brokers, int limit) {
         var changes = changes(
                 image,
-                partition -> partition.hasLeader()
-                        && partition.leader() != partition.replicas().getFirst()
-                        && partition.isr().contains(partition.replicas().getFirst()),
+                partition -> couldGoBack(partition) && brokers.test(partition.replicas().getFirst()),
                 (_, change) -> change.election(Election.PREFERRED));
         return changes.subList(0, Math.min(limit, changes.size()));
+    }
+
+    /// The brokers that [#balance] would give something to.
+    static Set<Integer> waitingToLead(MetadataImage image) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(Leaderships::couldGoBack)
+                .map(partition -> partition.replicas().getFirst())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean couldGoBack(PartitionImage partition) {
+        int preferred = partition.replicas().getFirst();
+        return partition.hasLeader() && partition.leader() != preferred && partition.isr().contains(preferred);
     }
 
     /// Whether a broker leads anything.
