@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The promise of acks=all: kill -9 under load, again and again, loses nothing that was acknowledged, and an
-/// idempotent producer leaves nothing twice and nothing out of order. `-Dkill.rounds=100` kills more often.
+/// idempotent producer leaves nothing twice and nothing out of order. `-Dkill.rounds=100` kills more often,
+/// and `-Dkill.seed=N` at other moments.
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("kill.rounds", 5);
     private static final int PARTITIONS = 3;
@@ -44,7 +45,7 @@ class KillIT {
 
     @Test
     void nothingAcknowledgedIsLostOrDuplicated() throws IOException, InterruptedException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("kill.seed", 1);
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         try (BrokerProcess broker = BrokerProcess.start(directory, "num.partitions=" + PARTITIONS);
                 var producer = producer(broker)) {

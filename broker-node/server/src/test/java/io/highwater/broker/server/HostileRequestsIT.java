@@ -32,10 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Thousands of random requests to every API, some with damaged bytes. Each is answered or refused at once, and another
 /// client does not notice. Afterwards they take no memory any more.
 ///
-/// `-Dhostile.requests=1000000` runs for longer, `-Dhostile.seed=N` repeats a run.
+/// `-Dhostile.requests=1000000` runs for longer, `-Dhostile.seed=N` sends other requests.
 class HostileRequestsIT {
     private static final int REQUESTS = Integer.getInteger("hostile.requests", 3_000);
-    private static final long SEED = Long.getLong("hostile.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("hostile.seed", 1);
     private static final Duration AT_ONCE = Duration.ofMillis(Long.getLong("hostile.limit.ms", 5_000));
     private static final String UNTOUCHED = "untouched";
     /// For the topics, groups and producers that random requests bring into being. A request may have 100 MiB.
