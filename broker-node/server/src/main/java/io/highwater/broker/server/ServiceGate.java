@@ -1,10 +1,15 @@
 package io.highwater.broker.server;
 
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.message.FetchRequest;
+import io.highwater.broker.protocol.message.RequestHeader;
+import io.highwater.broker.protocol.wire.MalformedMessageException;
+import io.highwater.broker.protocol.wire.MessageReader;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.RefusedRequestException;
 import io.highwater.broker.server.api.Reply;
+import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.Set;
@@ -14,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The way from the sockets to the handlers. A node has to know its ports before it can build its handlers, and other
 /// nodes have to be heard before it can join them. So everything is turned away at first, then only clients: the node
-/// does not know the topics of its cluster yet and would say that they do not exist.
+/// does not know topics and ACLs yet, and would say that a topic does not exist or may not be read.
 final class ServiceGate implements Dispatcher.Releasing {
     private static final Set<Short> BETWEEN_NODES = ids(
             ApiKey.API_VERSIONS,
@@ -22,7 +27,6 @@ final class ServiceGate implements Dispatcher.Releasing {
             ApiKey.BEGIN_QUORUM_EPOCH,
             ApiKey.END_QUORUM_EPOCH,
             ApiKey.DESCRIBE_QUORUM,
-            ApiKey.FETCH,
             ApiKey.FETCH_SNAPSHOT,
             ApiKey.BROKER_REGISTRATION,
             ApiKey.BROKER_HEARTBEAT,
@@ -53,10 +57,31 @@ final class ServiceGate implements Dispatcher.Releasing {
 
     @Override
     public CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame, Runnable releaseFrame) {
-        if (!isOpen && !BETWEEN_NODES.contains(frame.getShort(frame.readerIndex()))) {
+        if (!isOpen && !isFromANode(frame.slice())) {
             throw new RefusedRequestException("the node is still joining its cluster");
         }
         return handlers().dispatch(connection, frame, releaseFrame);
+    }
+
+    private static boolean isFromANode(ByteBuf frame) {
+        short key = frame.getShort(0);
+        return key == ApiKey.FETCH.id() ? isFetchOfANode(frame) : BETWEEN_NODES.contains(key);
+    }
+
+    /// Consumers fetch with the same request, and one that hears that it has no rights gives up.
+    private static boolean isFetchOfANode(ByteBuf frame) {
+        short version = frame.getShort(Short.BYTES);
+        if (version < FetchRequest.LOWEST_VERSION || version > FetchRequest.HIGHEST_VERSION) {
+            return false;
+        }
+        try {
+            var reader = new MessageReader(frame);
+            RequestHeader.read(reader, ApiKey.FETCH.requestHeaderVersion(version));
+            FetchRequest fetch = FetchRequest.read(reader, version);
+            return QuorumAnswers.isForQuorum(fetch) || fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0;
+        } catch (MalformedMessageException _) {
+            return false;
+        }
     }
 
     /// Answers what another node passes on for its clients: this one decides for the cluster before it is in service.
