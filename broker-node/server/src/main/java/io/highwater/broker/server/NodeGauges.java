@@ -8,8 +8,11 @@ import io.highwater.broker.server.net.Listeners;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.storage.Storage;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -17,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 final class NodeGauges {
 
     private static final long PATIENCE_SECONDS = 5;
+
+    /// Of thousands of partitions, `/health` names this many.
+    private static final int NAMED = 10;
 
     private final Node node;
     private final Storage storage;
@@ -38,6 +44,10 @@ final class NodeGauges {
                 "Partitions whose disk failed.",
                 () -> List.of(Sample.of((double) offline())));
         registry.gauge(
+                "highwater_stalled_parts",
+                "Coordinators and replicas that could not load or go on; /health names them.",
+                () -> List.of(Sample.of(node.metadata().stalls().describe().size())));
+        registry.gauge(
                 "highwater_log_directory_offline",
                 "Whether a log directory failed, 1, or not, 0.",
                 () -> storage.directories().dataPaths().stream()
@@ -54,11 +64,25 @@ final class NodeGauges {
 
     /// Why the node is not well.
     Optional<String> problem() {
-        long offline = offline();
-        return offline == 0 && storage.directories().failed().isEmpty()
-                ? Optional.empty()
-                : Optional.of("%s partitions are offline because a disk failed; failed log directories: %s"
-                        .formatted(offline, storage.directories().failed().keySet()));
+        var problems = new ArrayList<String>();
+        List<String> offline = node.metadata().offline().all().stream()
+                .map(String::valueOf)
+                .sorted()
+                .toList();
+        Set<Path> failed = storage.directories().failed().keySet();
+        if (!offline.isEmpty() || !failed.isEmpty()) {
+            problems.add("%s partitions are offline because their logs cannot be used: %s; failed log directories: %s"
+                    .formatted(offline.size(), first(offline), failed));
+        }
+        List<String> stalls = node.metadata().stalls().describe();
+        if (!stalls.isEmpty()) {
+            problems.add("%s parts are stalled: %s".formatted(stalls.size(), first(stalls)));
+        }
+        return problems.stream().reduce((one, other) -> one + "; " + other);
+    }
+
+    private static List<String> first(List<String> all) {
+        return all.subList(0, Math.min(all.size(), NAMED));
     }
 
     private long offline() {

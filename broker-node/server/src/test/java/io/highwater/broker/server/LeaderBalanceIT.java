@@ -24,7 +24,9 @@ class LeaderBalanceIT {
         try (var cluster = new RunningCluster(directory, 3, Map.of())) {
             try (Admin admin = cluster.admin(1)) {
                 var replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
-                admin.createTopics(List.of(new NewTopic("orders", replicas))).all().get();
+                admin.createTopics(List.of(new NewTopic("orders", replicas)))
+                        .all()
+                        .get();
             }
             cluster.stop(3);
             cluster.close();
@@ -32,13 +34,20 @@ class LeaderBalanceIT {
             cluster.startAll();
 
             try (Admin admin = cluster.admin(1)) {
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(partitions(admin)).hasSize(3).allMatch(
-                        partition -> partition.isr().size() == 3 && partition.replicas().getFirst().equals(partition.leader())));
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(partitions(admin))
+                                .hasSize(3)
+                                .allMatch(partition -> partition.isr().size() == 3
+                                        && partition.replicas().getFirst().equals(partition.leader())));
             }
         }
     }
 
     private static List<TopicPartitionInfo> partitions(Admin admin) throws ExecutionException, InterruptedException {
-        return admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders").partitions();
+        return admin.describeTopics(List.of("orders"))
+                .allTopicNames()
+                .get()
+                .get("orders")
+                .partitions();
     }
 }

@@ -31,7 +31,8 @@ final class RunningCluster implements AutoCloseable {
         this(directory, nodes, overrides, new SystemDisk());
     }
 
-    /// @param disk of all nodes
+    /// @param overrides in their values, `<node>` stands for `node-1` and so on
+    /// @param disk      of all nodes
     RunningCluster(Path directory, int nodes, Map<String, String> overrides, Disk disk) {
         this.disk = disk;
         this.directory = directory;
@@ -80,7 +81,7 @@ final class RunningCluster implements AutoCloseable {
                 "-1",
                 "offsets.topic.num.partitions",
                 "3"));
-        settings.putAll(overrides);
+        overrides.forEach((key, value) -> settings.put(key, value.replace("<node>", "node-" + id)));
         return settings;
     }
 

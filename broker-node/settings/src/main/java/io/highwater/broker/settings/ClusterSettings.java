@@ -30,8 +30,9 @@ interface ClusterSettings {
             .is("Whether leaderships go back to the first replica of each partition.");
     Setting<Long> LEADER_IMBALANCE_CHECK_SECONDS = NODE.longInteger("leader.imbalance.check.interval.seconds", 300)
             .atLeast(1)
-            .is("Time between two rounds in which leaderships go back. Unless it is set, a broker also gets them back"
-                    + " two seconds after it is in sync again; the wait doubles each time that it fails within this time.");
+            .is("Time between two rounds in which leaderships go back. Unless it is set, a broker also gets them"
+                    + " back two seconds after it is in sync again; the wait doubles each time that it fails"
+                    + " within this time.");
     List<Setting<?>> NODE_UNSUPPORTED = List.of(
             NODE.longInteger("unclean.leader.election.interval.ms", 300_000)
                     .atLeast(1)

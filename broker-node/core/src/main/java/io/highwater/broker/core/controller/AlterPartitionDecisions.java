@@ -112,7 +112,7 @@ final class AlterPartitionDecisions {
                 || (isRecovering && (ids.size() > 1 || !partition.isRecovering()))) {
             return ErrorCode.INVALID_REQUEST;
         }
-        return isr.stream().allMatch(replica -> isEligible(image, replica))
+        return isr.stream().allMatch(replica -> isEligible(image, replica) && !partition.isLost(replica.brokerId()))
                 ? ErrorCode.NONE
                 : ErrorCode.INELIGIBLE_REPLICA;
     }

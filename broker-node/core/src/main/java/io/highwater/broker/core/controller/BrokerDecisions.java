@@ -13,6 +13,7 @@ import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
 import io.highwater.broker.protocol.metadata.UnregisterBrokerRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -261,7 +262,7 @@ final class BrokerDecisions {
         var error = checkEpoch(image, brokerId, brokerEpoch);
         return new ControllerResult<>(
                 error == ErrorCode.NONE
-                        ? leaderships.loseDirectories(image, brokerId, Set.copyOf(partitions))
+                        ? leaderships.loseDirectories(image, brokerId, new LinkedHashSet<>(partitions))
                         : List.of(),
                 error);
     }

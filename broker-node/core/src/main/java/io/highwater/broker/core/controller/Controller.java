@@ -343,8 +343,12 @@ public final class Controller {
         var records = new ArrayList<MetadataRecord>();
         if (!silent.isEmpty()) {
             records.addAll(brokers.fence(image, silent));
+            // A full disk may refuse these records: then the brokers expire again.
+            silent.forEach(broker -> sessions.expect(broker, nowMs));
         }
-        if (nowMs >= balance.nextDeadlineMs()) { records.addAll(leaderships.balance(image.apply(records), balance.takeDue(nowMs), MAX_BALANCED)); }
+        if (nowMs >= balance.nextDeadlineMs()) {
+            records.addAll(leaderships.balance(image.apply(records), balance.takeDue(nowMs), MAX_BALANCED));
+        }
         return new ControllerResult<>(records, silent);
     }
 

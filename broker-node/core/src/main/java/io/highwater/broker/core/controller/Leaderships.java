@@ -1,6 +1,5 @@
 package io.highwater.broker.core.controller;
 
-import java.util.stream.Collectors;
 import io.highwater.broker.core.controller.PartitionChange.Election;
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// What brokers that come and go mean for all partitions: the leaders and the in-sync replicas. Every method looks at
 /// an image in which the broker has its new state already.
@@ -110,7 +110,8 @@ final class Leaderships {
     List<MetadataRecord> balance(MetadataImage image, IntPredicate brokers, int limit) {
         var changes = changes(
                 image,
-                partition -> couldGoBack(partition) && brokers.test(partition.replicas().getFirst()),
+                partition -> couldGoBack(partition)
+                        && brokers.test(partition.replicas().getFirst()),
                 (_, change) -> change.election(Election.PREFERRED));
         return changes.subList(0, Math.min(limit, changes.size()));
     }
@@ -126,7 +127,9 @@ final class Leaderships {
 
     private static boolean couldGoBack(PartitionImage partition) {
         int preferred = partition.replicas().getFirst();
-        return partition.hasLeader() && partition.leader() != preferred && partition.isr().contains(preferred);
+        return partition.hasLeader()
+                && partition.leader() != preferred
+                && partition.isr().contains(preferred);
     }
 
     /// Whether a broker leads anything.

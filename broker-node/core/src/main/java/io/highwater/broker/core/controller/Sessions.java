@@ -62,7 +62,12 @@ final class Sessions {
     /// Forgets everything and expects to hear of these brokers.
     void begin(Collection<Integer> brokers, long nowMs) {
         sessions.clear();
-        brokers.forEach(broker -> sessions.put(broker, unknown(State.EXPECTED, nowMs)));
+        brokers.forEach(broker -> expect(broker, nowMs));
+    }
+
+    /// The broker has a whole time-out to be heard.
+    void expect(int broker, long nowMs) {
+        sessions.put(broker, unknown(State.EXPECTED, nowMs));
     }
 
     /// The broker gave a sign of life.

@@ -47,7 +47,7 @@ class BalanceScheduleTest {
         failAndCatchUp(2);
 
         assertThat(msUntilItLeads(2)).isEqualTo(FIRST_WAIT_MS);
-        assertThat(led(1)).isZero();
+        assertThat(msUntilItLeads(1)).isEqualTo((8 - 1) * FIRST_WAIT_MS);
     }
 
     @Test
@@ -116,7 +116,8 @@ class BalanceScheduleTest {
     }
 
     private void fail(int broker) {
-        cluster.commit(cluster.controller.heartbeat(cluster.image, cluster.heartbeat(broker).wantFence(true), nowMs));
+        cluster.commit(cluster.controller.heartbeat(
+                cluster.image, cluster.heartbeat(broker).wantFence(true), nowMs));
         hearAll();
     }
 
@@ -152,11 +153,15 @@ class BalanceScheduleTest {
 
     /// How many of its own partitions it leads.
     private long led(int broker) {
-        return preferring(broker).stream().filter(partition -> partition.leader() == broker).count();
+        return preferring(broker).stream()
+                .filter(partition -> partition.leader() == broker)
+                .count();
     }
 
     private List<PartitionImage> preferring(int broker) {
-        return partitions().stream().filter(partition -> partition.replicas().getFirst() == broker).toList();
+        return partitions().stream()
+                .filter(partition -> partition.replicas().getFirst() == broker)
+                .toList();
     }
 
     private List<PartitionImage> partitions() {

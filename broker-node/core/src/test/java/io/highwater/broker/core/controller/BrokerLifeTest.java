@@ -240,6 +240,18 @@ class BrokerLifeTest {
     }
 
     @Test
+    void aBrokerIsFencedLaterIfTheDiskHadNoRoomForThat() {
+        cluster.controller.keep(1, 0);
+        cluster.controller.keep(2, 0);
+        var refused = cluster.controller.onTime(cluster.image, cluster.controller.nextDeadlineMs());
+        assertThat(refused.response()).containsExactly(3);
+
+        onTime(cluster.controller.nextDeadlineMs());
+
+        assertThat(isFenced(3)).isTrue();
+    }
+
+    @Test
     void leadershipsGoBackToPreferredReplicasAfterAWhile() {
         hear(cluster.heartbeat(1).wantFence(true), 1);
         hear(cluster.heartbeat(1), 2);

@@ -159,6 +159,19 @@ class FailOverTest {
     }
 
     @Test
+    void aReplicaOnABrokenDiskIsNotTakenBackIntoSync() {
+        var order = partition().replicas();
+        int broken = order.getLast();
+        cluster.commit(cluster.controller.takeOffline(
+                cluster.image,
+                broken,
+                cluster.image.brokers().get(broken).epoch(),
+                List.of(new TopicPartition("orders", 0))));
+
+        assertThat(cluster.alterIsr("orders", 0, 1, 2, 3)).isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
+    }
+
+    @Test
     void replicasInSyncAreOnlyChangedByWhoKnowsTheNewest() {
         var leader = partition().leader();
         var others = partition().replicas().stream().filter(id -> id != leader).toList();

@@ -116,6 +116,10 @@ final class ReplicaSession {
         @Nullable
         TopicPartition partition;
 
+        /// Touched on the shard of the partition only.
+        @Nullable
+        Partition watched;
+
         final AtomicBoolean isReported = new AtomicBoolean();
         FetchTarget target;
         boolean isNew;
@@ -281,6 +285,8 @@ final class ReplicaSession {
                 target.lastFetchedEpoch(),
                 target.logStartOffset());
         int maxBytes = budget.allowance(partition, target.maxBytes());
+        // One that has changed its log directory goes on in the same epoch, and knows nothing of its followers.
+        entry.isNew |= !partition.equals(entry.watched);
         ReadOutcome outcome = partition.reader().read(fetch, maxBytes, entry.isNew);
         entry.isThrottled = partition.isThrottledFor(replica);
         entry.isWithheld = maxBytes == PartitionReader.NO_RECORDS
@@ -292,6 +298,7 @@ final class ReplicaSession {
                 !entry.isWithheld && outcome.sizeInBytes() > 0 && Trickle.applies(partition, replica, maxBytes);
         if (entry.isNew && outcome.error() == ErrorCode.NONE) {
             partition.watch(entry);
+            entry.watched = partition;
         }
         return CompletableFuture.completedFuture(entry.isWithheld ? outcome.withoutRecords() : outcome);
     }

@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 /// never changes.
 public final class ClusterMetadata {
     private final OfflinePartitions offline = new OfflinePartitions();
+    private final Stalls stalls = new Stalls();
     private final String interBrokerListener;
     private volatile MetadataImage image = MetadataImage.EMPTY;
     private volatile MetadataImage lastKnown = MetadataImage.EMPTY;
@@ -107,6 +108,11 @@ public final class ClusterMetadata {
     /// The partitions of this node whose disk failed.
     public OfflinePartitions offline() {
         return offline;
+    }
+
+    /// What else does not work on this node.
+    public Stalls stalls() {
+        return stalls;
     }
 
     /// Why a partition is not served here.

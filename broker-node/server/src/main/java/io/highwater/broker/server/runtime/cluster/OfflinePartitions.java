@@ -2,6 +2,8 @@ package io.highwater.broker.server.runtime.cluster;
 
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -47,9 +49,9 @@ public final class OfflinePartitions {
         return lost.contains(partition) || suspended.contains(partition);
     }
 
-    /// Those that others have to lead.
+    /// Those that others have to lead, in an order that is the same in every run.
     public Set<TopicPartition> lost() {
-        return Set.copyOf(lost);
+        return Collections.unmodifiableSet(new HashSet<>(lost));
     }
 
     /// A copy that the caller may change.

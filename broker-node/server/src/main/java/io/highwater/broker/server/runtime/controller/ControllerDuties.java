@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: public methods from anywhere; the rest is owned by the controller's shard.
 public final class ControllerDuties implements Membership.Decisions {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerDuties.class);
+    private static final long ROOM_CHECK_MS = 1_000;
 
     private final int nodeId;
     private final Shard shard;
@@ -49,9 +50,19 @@ public final class ControllerDuties implements Membership.Decisions {
         controller.activated(image, shard.monotonicMs());
         former.ifPresent(node -> controller.disconnected(node, shard.monotonicMs()));
         if (image.features().isEmpty()) {
-            decide(_ -> new ControllerResult<>(controller.bootstrap(), 0));
+            found();
         }
         watch();
+    }
+
+    /// A full disk refuses the first records of a cluster like any others.
+    private void found() {
+        decide(image -> new ControllerResult<>(image.features().isEmpty() ? controller.bootstrap() : List.of(), 0))
+                .thenAccept(isDecided -> {
+                    if (!isDecided && host.isActive()) {
+                        shard.schedule(ROOM_CHECK_MS, this::found);
+                    }
+                });
     }
 
     @Override
@@ -135,10 +146,11 @@ public final class ControllerDuties implements Membership.Decisions {
         watch();
     }
 
-    private <R> void decide(Function<MetadataImage, ControllerResult<R>> decision) {
-        host.decide(decision).exceptionally(error -> {
+    /// Completes with whether the decision is in force.
+    private <R> CompletionStage<Boolean> decide(Function<MetadataImage, ControllerResult<R>> decision) {
+        return host.decide(decision).thenApply(_ -> true).exceptionally(error -> {
             LOG.atWarn().addKeyValue("error", error.getMessage()).log("a decision of the controller came to nothing");
-            return null;
+            return false;
         });
     }
 }

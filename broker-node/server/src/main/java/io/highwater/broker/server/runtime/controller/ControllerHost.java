@@ -385,8 +385,13 @@ public final class ControllerHost implements QuorumListener {
     private void publish(Folded next, List<Commits.Commit> decided) {
         publisher.publish(next, () -> {
             decided.forEach(commit -> commit.answer().run());
-            snapshots.applied(next);
-            advance();
+            try {
+                snapshots.applied(next);
+                advance();
+            } catch (RuntimeException e) {
+                // This runs in a callback, where nobody would hear of it, and the metadata would stay as it is.
+                quorum.fail(e);
+            }
             if (isStopping && !publisher.isBusy()) {
                 settled.complete(null);
             }

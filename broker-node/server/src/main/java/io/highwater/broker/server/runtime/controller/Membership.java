@@ -206,12 +206,19 @@ public final class Membership implements AutoCloseable {
                 if (shard.monotonicMs() - sinceMs < 2L * settings.sessionTimeoutMs() + 1_000) {
                     shard.schedule(HURRY_MS, () -> register(sinceMs));
                 } else {
-                    joined.completeExceptionally(new DuplicateNodeException(registration.brokerId(), otherPlace()));
+                    refused(new DuplicateNodeException(registration.brokerId(), otherPlace()));
                 }
             }
             default ->
-                joined.completeExceptionally(new IllegalStateException(
+                refused(new IllegalStateException(
                         "the cluster refuses this broker with %s; %s".formatted(error, advice(error))));
+        }
+    }
+
+    /// A broker that was in service would otherwise run on outside of its cluster.
+    private void refused(RuntimeException reason) {
+        if (!joined.completeExceptionally(reason)) {
+            host.failed(reason);
         }
     }
 

@@ -59,6 +59,11 @@ final class MetadataPublisher {
             metadata.publish(next.image(), next.nextOffset());
             if (error != null) {
                 LOG.atError().setCause(error).log("a decision of the controller could not be carried out here");
+                // The next image brings only what changes after this one.
+                metadata.stalls()
+                        .begin(
+                                "metadata",
+                                "a decision could not be carried out; restart the node: " + error.getMessage());
             }
             var reached = waiting.headMap(next.nextOffset(), true);
             List.copyOf(reached.values()).forEach(waiter -> waiter.complete(null));

@@ -1,6 +1,8 @@
 package io.highwater.broker.server.runtime.coordinator;
 
+import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.FileRecords;
+import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordBatches;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -15,14 +17,28 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Reads a partition from its beginning to its end: bytes are read and decoded in the background, chunk by chunk, and
 /// replayed on the shard.
+///
+/// A chunk that cannot be read is tried again, ever more slowly, and the partition is stalled meanwhile. If that
+/// lasts, it counts like a failed fetch: a failing disk goes offline, so that another node leads, and damage is
+/// repaired.
 ///
 /// @param <T> what a batch is decoded to
 public final class LogReplay<T> {
     /// Small, because all coordinators of a node are loaded at the same time.
     private static final int CHUNK_BYTES = 128 * 1024;
+
+    private static final long FIRST_BACKOFF_MS = 100;
+    private static final long MAX_BACKOFF_MS = 10_000;
+
+    /// A failure lasts when its pause has grown to this: at the sixth attempt, 3.1 s after the first.
+    private static final long LASTING_BACKOFF_MS = 3_200;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
 
     private final Partition partition;
     private final Background background;
@@ -62,39 +78,73 @@ public final class LogReplay<T> {
         Optional<R> read(ByteBuf key, @Nullable ByteBuf value);
     }
 
-    /// Completes on the partition's shard; exceptionally when the log cannot be read, and never when the leadership
-    /// ends before.
+    /// Completes on the partition's shard; exceptionally when a batch is read but cannot be replayed, and never when
+    /// the leadership ends before.
     public CompletionStage<Void> run() {
         replayThenReadOn(new Chunk<>(List.of(), partition.logStartOffset()));
         return done;
     }
 
-    private void replayThenReadOn(Chunk<T> chunk) {
-        if (partition.leaderEpoch() != leaderEpoch || !partition.isInUse()) {
-            return;
-        }
-        try {
-            chunk.batches().forEach(replay);
-            readFrom(chunk.nextOffset());
-        } catch (RuntimeException e) {
-            done.completeExceptionally(e);
-        }
+    private boolean isOver() {
+        return partition.leaderEpoch() != leaderEpoch || !partition.isInUse();
     }
 
-    private void readFrom(long offset) {
-        Optional<FileRecords> chunk =
-                offset < partition.nextOffset() ? partition.reader().readLocal(offset, CHUNK_BYTES) : Optional.empty();
+    private void replayThenReadOn(Chunk<T> chunk) {
+        if (isOver()) {
+            return;
+        }
+        partition.stall().end();
+        try {
+            chunk.batches().forEach(replay);
+        } catch (RuntimeException e) {
+            done.completeExceptionally(e);
+            return;
+        }
+        readFrom(chunk.nextOffset(), FIRST_BACKOFF_MS);
+    }
+
+    /// @param backoffMs the pause if it fails
+    private void readFrom(long offset, long backoffMs) {
+        if (isOver()) {
+            return;
+        }
+        Optional<FileRecords> chunk;
+        try {
+            chunk = offset < partition.nextOffset()
+                    ? partition.reader().readLocal(offset, CHUNK_BYTES)
+                    : Optional.empty();
+        } catch (RuntimeException e) {
+            failed(offset, backoffMs, e);
+            return;
+        }
         if (chunk.isEmpty()) {
+            partition.stall().end();
             done.complete(null);
             return;
         }
         background.submit(partition.shard(), () -> decode(chunk.get(), offset)).whenComplete((decoded, error) -> {
             if (error == null) {
                 replayThenReadOn(decoded);
-            } else {
-                done.completeExceptionally(error);
+            } else if (!isOver()) {
+                failed(offset, backoffMs, error);
             }
         });
+    }
+
+    private void failed(long offset, long backoffMs, Throwable cause) {
+        LOG.atWarn()
+                .addKeyValue("partition", partition.id())
+                .addKeyValue("offset", offset)
+                .addKeyValue("error", cause)
+                .log("a coordinator could not read its log; trying again");
+        partition
+                .stall()
+                .begin("its coordinator waits for a read at offset %s: %s".formatted(offset, cause.getMessage()));
+        partition.shard().schedule(backoffMs, () -> readFrom(offset, Math.min(2 * backoffMs, MAX_BACKOFF_MS)));
+        boolean isOfTheDisk = cause instanceof DirectoryFaultException || cause instanceof CorruptBatchException;
+        if (isOfTheDisk && backoffMs >= LASTING_BACKOFF_MS) {
+            partition.reader().unreadable((RuntimeException) cause);
+        }
     }
 
     private Chunk<T> decode(FileRecords source, long offset) {
@@ -109,6 +159,9 @@ public final class LogReplay<T> {
         for (RecordBatch batch : RecordBatches.of(bytes)) {
             batches.add(decode.apply(batch));
             nextOffset = batch.nextOffset();
+        }
+        if (batches.isEmpty()) {
+            throw new CorruptBatchException(partition.log().directory(), source.position(), "no whole batch was read");
         }
         return new Chunk<>(batches, nextOffset);
     }

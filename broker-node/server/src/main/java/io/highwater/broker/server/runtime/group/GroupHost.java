@@ -57,7 +57,7 @@ final class GroupHost implements Host {
         LOADING,
         /// requests are answered
         ACTIVE,
-        /// the log could not be read, or the partition is gone
+        /// the log could not be replayed, or the partition is gone
         RESIGNED
     }
 
@@ -118,6 +118,7 @@ final class GroupHost implements Host {
                             .addKeyValue("partition", partition.id())
                             .setCause(error)
                             .log("a group coordinator could not be loaded; its groups are not served");
+                    partition.stall().begin("its group coordinator could not be loaded: " + error.getMessage());
                     resign();
                     return null;
                 });

@@ -8,10 +8,12 @@ import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.RecordBatches;
 import io.highwater.broker.server.runtime.partition.FutureReplica;
 import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.Removal;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.storage.Copies;
@@ -207,14 +209,25 @@ final class DirectoryMove implements FutureReplica {
         reopening.reopen(partition, () -> {
             boolean isWhole = copyRest(to);
             PartitionLog own = partition.log();
-            own.close();
-            storage.closed(partition.topicId(), own, highWatermark);
-            if (isWhole) {
+            if (close(own, highWatermark) && isWhole) {
                 adopt(to, highWatermark);
             } else {
-                background.run(storage.copies().drop(to));
+                remove(storage.copies().drop(to));
             }
         });
+    }
+
+    /// Returns false if the disk had no room for that. The log is then opened again as after a crash.
+    private boolean close(PartitionLog own, long highWatermark) {
+        try {
+            own.close();
+            storage.closed(partition.topicId(), own, highWatermark);
+            return true;
+        } catch (DiskFullException e) {
+            storage.abandoned(partition.topicId(), own, highWatermark);
+            stays(e);
+            return false;
+        }
     }
 
     /// Returns whether nothing is missing.
@@ -237,7 +250,7 @@ final class DirectoryMove implements FutureReplica {
     private void adopt(Copies.Copy to, long highWatermark) {
         try {
             to.log().close();
-            background.run(storage.copies().adopt(partition.topicId(), to, highWatermark));
+            remove(storage.copies().adopt(partition.topicId(), to, highWatermark));
             LOG.atInfo()
                     .addKeyValue("partition", partition.id())
                     .addKeyValue("directory", target)
@@ -245,6 +258,10 @@ final class DirectoryMove implements FutureReplica {
         } catch (DirectoryFaultException e) {
             stays(e);
         }
+    }
+
+    private void remove(Runnable deletion) {
+        background.run(new Removal(partition.id(), deletion));
     }
 
     // --- bytes
@@ -310,7 +327,7 @@ final class DirectoryMove implements FutureReplica {
         }
         hasEnded = true;
         if (copy != null && isCancelled) {
-            background.run(storage.copies().drop(copy));
+            remove(storage.copies().drop(copy));
         } else if (copy != null) {
             copy.log().abandon();
         }

@@ -9,6 +9,7 @@ import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.cluster.OfflinePartitions;
+import io.highwater.broker.server.runtime.cluster.Stalls;
 import io.highwater.broker.server.runtime.group.Groups;
 import io.highwater.broker.server.runtime.partition.FutureReplica;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -46,6 +47,7 @@ public final class LocalPartitions {
     private final Groups groups;
     private final ConfigDescriptions configs;
     private final OfflinePartitions offline;
+    private final Stalls stalls;
     private final Roles roles;
     private final DirectoryMoves moves;
     private final PartitionOpener opener;
@@ -77,6 +79,7 @@ public final class LocalPartitions {
         this.groups = groups;
         this.configs = configs;
         this.offline = metadata.offline();
+        this.stalls = metadata.stalls();
         this.roles =
                 new Roles(nodeId, List.of(groups.coordinators(), transactions.coordinators()), configs, replication);
         this.moves = new DirectoryMoves(storage, background, partitions, metadata, this::reopen, moveThrottle);
@@ -97,8 +100,18 @@ public final class LocalPartitions {
 
         @Override
         public void opened(Partition partition) {
+            String name = partition.id().toString();
+            partition
+                    .stall()
+                    .onChange(stall ->
+                            stall.ifPresentOrElse(reason -> stalls.begin(name, reason), () -> stalls.end(name)));
             roles.assume(partition, image);
             moves.goOn(partition);
+        }
+
+        @Override
+        public void failed(Partition partition) {
+            roles.end(partition);
         }
 
         @Override
@@ -270,10 +283,8 @@ public final class LocalPartitions {
                         // It could not be opened, but its folder is there.
                         return delete(shard, id, () -> {});
                     }
-                    roles.resign(id);
                     partition.future().ifPresent(FutureReplica::cancel);
-                    return partition
-                            .stop()
+                    return stop(partition)
                             .thenCompose(
                                     _ -> delete(shard, id, () -> partition.log().abandon()));
                 })
@@ -284,6 +295,12 @@ public final class LocalPartitions {
                             .log("a deleted partition could not be removed from the disk");
                     return null;
                 });
+    }
+
+    private CompletionStage<Void> stop(Partition partition) {
+        CompletionStage<Void> stopped = partition.stop();
+        roles.end(partition);
+        return stopped;
     }
 
     private CompletionStage<Void> delete(Shard shard, TopicPartition id, Runnable letGo) {
@@ -305,9 +322,7 @@ public final class LocalPartitions {
         Shard shard = partition.shard();
         offline.suspend(id);
         partitions.remove(id);
-        roles.resign(id);
-        partition
-                .stop()
+        stop(partition)
                 .thenCompose(_ -> background.submit(shard, () -> {
                     exchange.run();
                     return id;
@@ -319,11 +334,7 @@ public final class LocalPartitions {
                                 partition.topicId(), configs.topicConfig(image, id.topic()), false)))
                 .thenCompose(_ -> isWanted(partition) ? CompletableFuture.completedFuture(null) : remove(id))
                 .exceptionally(error -> {
-                    LOG.atError()
-                            .addKeyValue("partition", id)
-                            .setCause(error)
-                            .log("a partition could not be opened again; it is offline");
-                    offline.add(List.of(id));
+                    opener.giveUp(id, error);
                     return null;
                 });
     }

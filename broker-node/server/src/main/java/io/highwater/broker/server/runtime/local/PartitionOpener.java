@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +52,9 @@ final class PartitionOpener {
     interface Listener {
         /// It is in service, without a role.
         void opened(Partition partition);
+
+        /// Its disk has failed.
+        void failed(Partition partition);
 
         /// Some of its records could not be read because they are damaged.
         void damaged(TopicPartition partition);
@@ -103,13 +105,11 @@ final class PartitionOpener {
     /// Opens partitions of one topic and one shard.
     CompletionStage<Void> open(Shard shard, List<TopicPartition> some, Request request) {
         return background
-                .submit(shard, () -> {
-                    LogConfig config = LogConfig.of(request.settings());
-                    return some.stream()
-                            .map(id -> attempt(() ->
-                                    storage.openLog(id, request.topicId(), config, shard.nowMs(), request.isNew())))
-                            .toList();
-                })
+                .submit(
+                        shard,
+                        () -> some.stream()
+                                .map(id -> openLog(id, request, shard.nowMs()))
+                                .toList())
                 .thenCompose(logs -> {
                     var steps = new ArrayList<CompletionStage<?>>();
                     for (int i = 0; i < logs.size(); i++) {
@@ -119,9 +119,11 @@ final class PartitionOpener {
                 });
     }
 
-    private static CompletionStage<Storage.Opened> attempt(Supplier<Storage.Opened> opening) {
+    private CompletionStage<Storage.Opened> openLog(TopicPartition id, Request request, long nowMs) {
         try {
-            return CompletableFuture.completedFuture(opening.get());
+            LogConfig config = LogConfig.of(request.settings());
+            return CompletableFuture.completedFuture(
+                    storage.openLog(id, request.topicId(), config, nowMs, request.isNew()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -129,15 +131,15 @@ final class PartitionOpener {
 
     private CompletionStage<Void> begin(
             Shard shard, TopicPartition id, CompletionStage<Storage.Opened> log, Request request) {
-        return log.thenCompose(opened -> makeDurable(shard, opened)).handle((opened, error) -> {
-            if (error == null) {
-                offline.remove(id);
-                add(request, opened, shard);
-            } else {
-                notOpened(id, cause(error), () -> open(shard, List.of(id), request));
-            }
-            return null;
-        });
+        return log.thenCompose(opened -> makeDurable(shard, opened))
+                .thenAccept(opened -> {
+                    offline.remove(id);
+                    add(request, opened, shard);
+                })
+                .exceptionally(error -> {
+                    notOpened(id, cause(error), () -> open(shard, List.of(id), request));
+                    return null;
+                });
     }
 
     /// What recovery found may never have left the page cache: a producer that sends it again is told that it is
@@ -185,14 +187,22 @@ final class PartitionOpener {
     private void notOpened(TopicPartition id, Throwable cause, Runnable again) {
         if (cause instanceof DiskFullException) {
             waitForRoom(id, cause, again);
-            return;
+        } else {
+            giveUp(id, cause);
         }
+    }
+
+    /// The partition is offline until the next start, and its directory too if that has failed.
+    void giveUp(TopicPartition id, Throwable error) {
+        Throwable cause = cause(error);
         LOG.atError()
                 .addKeyValue("partition", id)
                 .setCause(cause)
                 .log("a partition could not be opened; it is offline");
         offline.add(List.of(id));
-        if (cause instanceof DirectoryFaultException fault && !fault.isPermission()) {
+        if (cause instanceof DirectoryFaultException fault
+                && !fault.isPermission()
+                && !(fault instanceof DiskFullException)) {
             storage.fail(id, cause);
             failWholeDirectory(id, cause);
         }
@@ -220,6 +230,7 @@ final class PartitionOpener {
     /// that is found out when the file is first needed.
     private void failDirectoryOf(Partition failed, Throwable cause) {
         offline.add(List.of(failed.id()));
+        listener.failed(failed);
         if (!(cause instanceof DirectoryFaultException fault && fault.isPermission())) {
             storage.fail(failed.id(), cause);
             failWholeDirectory(failed.id(), cause);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +54,7 @@ final class Roles {
 
     /// Gives the partition the role that the image wants; without effect when it has it already.
     void assume(Partition partition, MetadataImage image) {
-        Optional<PartitionImage> found = image.topic(partition.topicId())
-                .flatMap(topic -> topic.partition(partition.id().partition()));
+        Optional<PartitionImage> found = find(partition, image);
         if (found.isEmpty() || !partition.isInUse() || !isKnown(image)) {
             return;
         }
@@ -62,6 +62,7 @@ final class Roles {
         if (decided.leaderEpoch() != partition.leaderEpoch()) {
             begin(partition, decided, image);
         } else {
+            brokersChanged(partition, image);
             partition.leading().ifPresent(leading -> decided(partition, leading, state(decided)));
         }
     }
@@ -76,7 +77,7 @@ final class Roles {
             LOG.atInfo()
                     .addKeyValue("partition", partition.id())
                     .addKeyValue("epoch", state.leaderEpoch())
-                    .log("in sync are now {} of {}", state.inSync(), state.replicas());
+                    .log("in sync are now {} of {}", new TreeSet<>(state.inSync()), new TreeSet<>(state.replicas()));
         }
     }
 
@@ -85,8 +86,13 @@ final class Roles {
         return (int) some.stream().filter(replica -> !others.contains(replica)).count();
     }
 
-    /// Ends the coordinator that lives on a partition, if there is one.
-    void resign(TopicPartition id) {
+    /// The partition has stopped or failed, and takes no other role: nothing is coordinated or fetched for it any more.
+    void end(Partition partition) {
+        resign(partition.id());
+        setup.fetchers().assign(partition);
+    }
+
+    private void resign(TopicPartition id) {
         coordinators.forEach(kind -> kind.leadershipEnded(id));
     }
 
@@ -116,23 +122,32 @@ final class Roles {
         return new LeaderStart(
                 nodeId,
                 state(decided),
-                eligible(image),
+                eligible(partition, image),
                 configs.minInSync(image, partition.id().topic()),
                 setup.maxLagMs());
     }
 
-    /// Brokers came, went, or moved.
+    /// Brokers came, went, moved, or lost their replica.
     void brokersChanged(Partition partition, MetadataImage image) {
         partition
                 .leading()
                 .filter(leading -> leading.rules().hasFollowers())
-                .ifPresent(leading -> leading.on(new ReplicationEvent.Brokers(eligible(image), partition.steadyMs())));
+                .ifPresent(leading ->
+                        leading.on(new ReplicationEvent.Brokers(eligible(partition, image), partition.steadyMs())));
     }
 
-    private static Map<Integer, Long> eligible(MetadataImage image) {
+    private static Optional<PartitionImage> find(Partition partition, MetadataImage image) {
+        return image.topic(partition.topicId())
+                .flatMap(topic -> topic.partition(partition.id().partition()));
+    }
+
+    /// A replica whose disk failed may have had everything until then, and must not be waited for all the same.
+    private static Map<Integer, Long> eligible(Partition partition, MetadataImage image) {
+        Optional<PartitionImage> decided = find(partition, image);
         var epochs = new HashMap<Integer, Long>();
         for (BrokerImage broker : image.brokers().values()) {
-            if (broker.isActive()) {
+            if (broker.isActive()
+                    && decided.filter(found -> found.isLost(broker.id())).isEmpty()) {
                 epochs.put(broker.id(), broker.epoch());
             }
         }

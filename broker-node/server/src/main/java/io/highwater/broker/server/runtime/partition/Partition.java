@@ -57,6 +57,7 @@ public final class Partition {
     private final GroupCommit commit;
     private final PartitionCompaction compaction;
     private final PartitionReader reader;
+    private final Stall stall = new Stall();
     private final Set<FetchWaiter> parked = new LinkedHashSet<>();
     private final Set<ReplicaWatch> watches = new LinkedHashSet<>(4);
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -178,6 +179,11 @@ public final class Partition {
         return compaction;
     }
 
+    /// For those that do the work of its role to say that they cannot.
+    public Stall stall() {
+        return stall;
+    }
+
     /// Whether it takes no more requests.
     boolean isClosing() {
         return closing;
@@ -277,6 +283,7 @@ public final class Partition {
     private void change(Role next) {
         Role before = role;
         role = next;
+        stall.end();
         end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another node leads the partition now"));
         // A request must not wait for a role that is over; and a new leader may see further than before.
         wakeParked();
@@ -545,6 +552,7 @@ public final class Partition {
     }
 
     private void endRole(AppendOutcome answer) {
+        stall.end();
         end(role, answer);
         wakeParked();
         watches.forEach(ReplicaWatch::urgent);

@@ -128,6 +128,11 @@ public final class Quorum {
         return shard.ask(loop::stop);
     }
 
+    /// Ends taking part at once, and tells the listener why. Only on the controller's shard.
+    public void fail(Throwable error) {
+        loop.fail(error);
+    }
+
     // --- what this node wants
 
     /// Whether this node leads the epoch. Only on the controller's shard.

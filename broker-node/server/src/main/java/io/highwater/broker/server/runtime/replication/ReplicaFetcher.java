@@ -331,6 +331,9 @@ final class ReplicaFetcher {
                     .addKeyValue("partition", entry.partition)
                     .setCause(e)
                     .log("this replica cannot follow its leader; it is left as it is until there is another one");
+            entry.partition
+                    .stall()
+                    .begin("it waits for another leader, because it cannot follow this one: " + e.getMessage());
         }
     }
 

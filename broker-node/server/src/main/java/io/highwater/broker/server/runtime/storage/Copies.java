@@ -6,6 +6,7 @@ import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.directory.HostedPartition;
 import io.highwater.broker.log.directory.LogDirectory;
 import io.highwater.broker.log.directory.UnfinishedCopy;
+import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
@@ -98,11 +99,20 @@ public final class Copies {
             }
             before.expectSuccessor(partition);
             Path path = copy.directory().adopt(partition, copy.path());
-            copy.directory().force();
+            // The next start may find the copy and delete the other log: whatever fails now, that one takes no more
+            // records.
             placements.put(partition, copy.directory(), topicId);
             closed.accept(hosted(topicId, copy.log(), path, highWatermark));
-            placements.renamed(before);
-            return before.delete(partition, random);
+            LogDirectory inUse = copy.directory();
+            try {
+                inUse.force();
+                inUse = before;
+                placements.renamed(before);
+                return before.delete(partition, random);
+            } catch (DirectoryFaultException e) {
+                directories.fail(inUse.path(), e);
+                return () -> {};
+            }
         }
     }
 

@@ -93,7 +93,10 @@ final class Placements {
 
     /// Makes durable which folders there are.
     void forceNames() {
-        for (LogDirectory directory : Set.copyOf(unforced)) {
+        // In a fixed order, so that a simulation repeats itself.
+        for (LogDirectory directory : unforced.stream()
+                .sorted(Comparator.comparing(LogDirectory::path))
+                .toList()) {
             unforced.remove(directory);
             try {
                 directory.force();

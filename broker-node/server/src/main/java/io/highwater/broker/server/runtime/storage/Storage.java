@@ -264,6 +264,13 @@ public final class Storage implements AutoCloseable {
         found.put(log.partition(), Copies.hosted(topicId, log, log.directory(), highWatermark));
     }
 
+    /// The log of a partition was given up without a fault of its disk, and will be opened again.
+    public void abandoned(Uuid topicId, PartitionLog log, long highWatermark) {
+        var state = new LogState(log.logStartOffset(), log.recoveryPoint(), false);
+        found.put(
+                log.partition(), new HostedPartition(log.partition(), log.directory(), topicId, state, highWatermark));
+    }
+
     // --- what must go
 
     /// Takes the folder of a partition out; its log has been given up.
@@ -286,7 +293,7 @@ public final class Storage implements AutoCloseable {
     /// @param isWanted whether a partition of this name belongs to a topic
     public void setStraysAside(Predicate<TopicPartition> isWanted) {
         synchronized (placements) {
-            for (TopicPartition partition : Set.copyOf(found.keySet())) {
+            for (TopicPartition partition : List.copyOf(found.keySet())) {
                 if (!isWanted.test(partition)) {
                     try {
                         setAside(partition, "it belongs to no topic");

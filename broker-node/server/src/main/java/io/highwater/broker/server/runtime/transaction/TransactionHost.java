@@ -64,18 +64,22 @@ final class TransactionHost implements Host {
                 background,
                 batch -> LogReplay.records(batch, TransactionRecord::read),
                 records -> records.forEach(record -> coordinator.replay(record, nowMs)));
-        replay.run().whenComplete((_, error) -> {
-            if (error != null) {
-                LOG.atError()
-                        .addKeyValue("partition", partition.id())
-                        .setCause(error)
-                        .log("a transaction coordinator could not be loaded; its producers are not served");
-                resign();
-            } else if (!resigned) {
-                running = new RunningCoordinator(partition, coordinator, world, this::loadLater);
-                running.start();
-            }
+        replay.run().thenRun(() -> start(coordinator)).exceptionally(error -> {
+            LOG.atError()
+                    .addKeyValue("partition", partition.id())
+                    .setCause(error)
+                    .log("a transaction coordinator could not be loaded; its producers are not served");
+            partition.stall().begin("its transaction coordinator could not be loaded: " + error.getMessage());
+            resign();
+            return null;
         });
+    }
+
+    private void start(TransactionCoordinator coordinator) {
+        if (!resigned) {
+            running = new RunningCoordinator(partition, coordinator, world, this::loadLater);
+            running.start();
+        }
     }
 
     @Override

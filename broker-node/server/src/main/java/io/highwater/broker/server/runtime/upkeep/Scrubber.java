@@ -2,6 +2,7 @@ package io.highwater.broker.server.runtime.upkeep;
 
 import io.highwater.broker.log.ScrubTask;
 import io.highwater.broker.log.segment.DamagedRange;
+import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -143,9 +144,18 @@ public final class Scrubber implements AutoCloseable {
     private CompletionStage<Optional<ScrubTask>> ask(TopicPartition id) {
         return shards.of(id).ask(() -> {
             Partition partition = partitions.find(id);
-            return CompletableFuture.completedFuture(
-                    partition == null ? Optional.empty() : partition.prepareScrub(fromOffset));
+            return CompletableFuture.completedFuture(partition == null ? Optional.empty() : prepare(partition));
         });
+    }
+
+    /// A closed segment is opened when it is first needed, and that may fail.
+    private Optional<ScrubTask> prepare(Partition partition) {
+        try {
+            return partition.prepareScrub(fromOffset);
+        } catch (DirectoryFaultException e) {
+            partition.reader().unreadable(e);
+            return Optional.empty();
+        }
     }
 
     private void step(TopicPartition id, ScrubTask task) {

@@ -62,6 +62,15 @@ public final class ManualShard implements Shard {
         }
     }
 
+    /// Time passes in small steps, and everything that follows from it is done.
+    public void runFor(long ms) {
+        runAll();
+        for (long passed = 0; passed < ms; passed++) {
+            pass(1);
+            runAll();
+        }
+    }
+
     /// Time passes; what is due happens.
     public void pass(long ms) {
         nowMs += ms;

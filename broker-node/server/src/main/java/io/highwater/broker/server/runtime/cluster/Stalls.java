@@ -1,0 +1,29 @@
+package io.highwater.broker.server.runtime.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// The parts of this node that could not load or go on, each with its reason. The node is not healthy while there are
+/// any.
+///
+/// Thread-safety: any thread.
+public final class Stalls {
+    private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
+
+    /// @param part such as the name of a partition
+    public void begin(String part, String reason) {
+        reasons.put(part, reason);
+    }
+
+    public void end(String part) {
+        reasons.remove(part);
+    }
+
+    /// One line for each, sorted by part.
+    public List<String> describe() {
+        return reasons.entrySet().stream()
+                .map(stall -> stall.getKey() + ": " + stall.getValue())
+                .toList();
+    }
+}

@@ -1,0 +1,134 @@
+package io.highwater.broker.server.runtime.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.broker.core.controller.Controller;
+import io.highwater.broker.core.controller.ControllerSettings;
+import io.highwater.broker.core.raft.RaftSettings;
+import io.highwater.broker.core.raft.ReplicaKey;
+import io.highwater.broker.core.raft.Voter;
+import io.highwater.broker.core.raft.VoterSet;
+import io.highwater.broker.log.journal.JournalSettings;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
+import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
+import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
+import io.highwater.broker.protocol.message.BrokerRegistrationResponse;
+import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.TroubledDisk;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.peer.PeerRequest;
+import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.shard.InlineBackground;
+import io.highwater.broker.server.runtime.shard.ManualShard;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The only voter of a new cluster. What fails here is tried again or reported, never passed over.
+class ControllerHostTest {
+    private final ManualShard shard = new ManualShard();
+    private final TroubledDisk disk = new TroubledDisk();
+    private final ClusterMetadata metadata = new ClusterMetadata("PLAINTEXT");
+    private Storage storage;
+    private ControllerHost host;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        storage = Storage.open(
+                disk, JournalSettings.OFF, List.of(directory), directory, 1, "", () -> "cluster", new SecureRandom());
+        var self = new Voter(
+                new ReplicaKey(1, storage.directories().metadataId()),
+                List.of(new Voter.Endpoint("PLAINTEXT", "localhost", 1)));
+        var setup =
+                new QuorumSetup(1, () -> VoterSet.of(List.of(self)), List.of(), RaftSettings.DEFAULT, Long.MAX_VALUE);
+        host = ControllerHost.open(
+                shard, new InlineBackground(), storage, metadata, new NoPeers(), setup, new Random(7));
+        new ControllerDuties(1, shard, host, new Controller(ControllerSettings.DEFAULTS, new Random(7)));
+    }
+
+    @AfterEach
+    void close() {
+        host.letGo();
+        storage.close();
+    }
+
+    @Test
+    void aClusterIsFoundedAsSoonAsThereIsRoom() {
+        disk.fail(
+                2,
+                TroubledDisk.by(ControllerDuties.class),
+                file -> new DiskFullException("write", file, 0, new IOException("No space left on device")));
+
+        host.start(_ -> CompletableFuture.completedFuture(null));
+        shard.runFor(3_000);
+
+        assertThat(disk.failures()).isEqualTo(2);
+        assertThat(metadata.image().features()).isNotEmpty();
+    }
+
+    @Test
+    void aDecisionThatCannotBeCarriedOutIsAStall() {
+        host.start(_ -> CompletableFuture.failedFuture(new IllegalStateException("it makes no sense")));
+        shard.runFor(1_000);
+
+        assertThat(metadata.stalls().describe()).singleElement().asString().contains("metadata", "it makes no sense");
+    }
+
+    @Test
+    void aBrokerInServiceThatIsNotTakenInAgainEnds() {
+        var member = new Membership(
+                shard,
+                host,
+                metadata,
+                new Unwilling(),
+                new BrokerRegistrationRequest().brokerId(1),
+                new Membership.Settings(250, 1_500),
+                List::of);
+        host.start(_ -> CompletableFuture.completedFuture(null));
+        shard.runFor(1_000);
+
+        member.joined(5);
+        shard.runFor(1_000);
+
+        assertThat(host.ended().toCompletableFuture().getNow(null)).hasMessageContaining("UNSUPPORTED_VERSION");
+    }
+
+    /// A controller that has forgotten the broker and does not want it back.
+    private static final class Unwilling implements Membership.Decisions {
+        @Override
+        public CompletionStage<BrokerRegistrationResponse> register(BrokerRegistrationRequest request) {
+            return CompletableFuture.completedFuture(
+                    new BrokerRegistrationResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
+        }
+
+        @Override
+        public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
+            return CompletableFuture.completedFuture(
+                    new BrokerHeartbeatResponse().errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code()));
+        }
+    }
+
+    private static final class NoPeers implements Peers {
+        @Override
+        public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void onDisconnected(Consumer<Peer> listener) {}
+    }
+}

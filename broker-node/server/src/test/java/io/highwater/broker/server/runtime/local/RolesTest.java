@@ -1,0 +1,94 @@
+package io.highwater.broker.server.runtime.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.broker.core.controller.ConfigDescriptions;
+import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.message.FetchResponse;
+import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
+import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.metrics.ReplicationMetrics;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.StoredPartition;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.peer.PeerRequest;
+import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.replication.ReplicaFetchers;
+import io.highwater.broker.server.runtime.replication.ReplicationSetup;
+import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
+import io.highwater.broker.server.runtime.shard.ManualShard;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.shard.Shards;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RolesTest {
+    private static final int LEADER = 2;
+
+    private final ManualShard shard = new ManualShard();
+    private final List<CompletableFuture<Message>> fetches = new ArrayList<>();
+
+    /// When fetchers merge, it would take the place of the same partition that was opened again.
+    @Test
+    void aPartitionThatHasStoppedLeavesItsFetcher(@TempDir Path directory) {
+        ReplicaFetchers fetchers = fetchers();
+        var setup = new ReplicationSetup(
+                Uuid.ZERO,
+                1_000,
+                (_, _) -> new CompletableFuture<>(),
+                fetchers,
+                new ReplicationMetrics(new MetricRegistry()));
+        var roles = new Roles(1, List.of(), new ConfigDescriptions(1, Map.of()), setup);
+        Partition partition = StoredPartition.open(new SystemDisk(), directory, shard);
+        partition.follow(LEADER, 0);
+        fetchers.assign(partition);
+        shard.runAll();
+
+        partition.stop();
+        roles.end(partition);
+        fetches.getFirst().complete(new FetchResponse().sessionId(1));
+
+        assertThat(fetches).hasSize(1);
+        partition.log().abandon();
+    }
+
+    private ReplicaFetchers fetchers() {
+        var leader = new RegisterBrokerRecord().brokerId(LEADER);
+        leader.endPoints()
+                .add(new RegisterBrokerRecord.BrokerEndpoint().name("PLAINTEXT").host("localhost"));
+        var metadata = new ClusterMetadata("PLAINTEXT");
+        metadata.publish(MetadataImage.EMPTY.apply(MetadataRecord.of(leader)), 1);
+        return new ReplicaFetchers(
+                new ReplicaFetchers.Settings(1, 500, 1_000, 1_000, 100),
+                new Shards(List.of(shard)),
+                new Leader(),
+                new ReplicationThrottle(() -> Long.MAX_VALUE),
+                metadata,
+                () -> 1);
+    }
+
+    /// Answers when the test says so.
+    private final class Leader implements Peers {
+        @Override
+        @SuppressWarnings("unchecked") // only fetches are asked
+        public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
+            fetches.add(new CompletableFuture<>());
+            return (CompletionStage<R>) fetches.getLast();
+        }
+
+        @Override
+        public void onDisconnected(Consumer<Peer> listener) {}
+    }
+}
