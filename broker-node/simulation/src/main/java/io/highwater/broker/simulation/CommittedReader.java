@@ -8,7 +8,6 @@ import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordBatches;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.netty.buffer.ByteBuf;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -62,7 +61,7 @@ final class CommittedReader {
         var wanted = new FetchRequest.FetchPartition()
                 .partition(partition.partition())
                 .fetchOffset(position)
-                .partitionMaxBytes(random.nextInt(1, 4_000));
+                .partitionMaxBytes(simulation.payloads().fetchBytes(random));
         var topic =
                 new FetchRequest.FetchTopic().topicId(line.leader().topicId()).partitions(List.of(wanted));
         var request = new FetchRequest()
@@ -91,14 +90,15 @@ final class CommittedReader {
     private void take(ByteBuf bytes, ArrayDeque<FetchResponse.AbortedTransaction> aborted) {
         var aborting = new HashSet<Long>();
         for (RecordBatch batch : RecordBatches.of(bytes)) {
+            simulation.payloads().wasRead(batch);
             while (!aborted.isEmpty() && aborted.getFirst().firstOffset() <= batch.lastOffset()) {
                 aborting.add(aborted.removeFirst().producerId());
             }
             if (batch.isControl()) {
                 aborting.remove(batch.producerId());
             } else if (!aborting.contains(batch.producerId())) {
-                String value =
-                        Objects.requireNonNull(batch.records().next().value()).toString(StandardCharsets.UTF_8);
+                String value = Payloads.text(
+                        Objects.requireNonNull(batch.records().next().value()));
                 history.wasRead(value);
                 seen.add(value);
             }

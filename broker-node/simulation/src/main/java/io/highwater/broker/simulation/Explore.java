@@ -2,15 +2,18 @@ package io.highwater.broker.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /// Runs seeds for a given time, or one of them with its whole journal.
 ///
 /// ```
 /// Explore 300          seeds for 300 seconds, beginning at a random one
+/// Explore 300 1000     the same, beginning at seed 1000
 /// Explore seed 42      seed 42, every line
 /// ```
 public final class Explore {
@@ -27,22 +30,24 @@ public final class Explore {
         return -1;
     }
 
-    /// Runs seeds from `first` on, as many at a time as there are cores; each simulation is one thread.
+    /// Runs seeds, as many at a time as there are cores; each simulation is one thread.
     ///
-    /// @param goesOn whether the next seed is to be run; from any thread
-    /// @param ended  hears how each ended, one at a time
-    static void seeds(long first, LongPredicate goesOn, Consumer<Simulation.Outcome> ended) {
-        var next = new AtomicLong(first);
+    /// @param ended hears how each ended, one at a time
+    static void seeds(PrimitiveIterator.OfLong seeds, Consumer<Simulation.Outcome> ended) {
+        var turn = new Object();
+        Supplier<OptionalLong> next = () -> {
+            synchronized (turn) {
+                return seeds.hasNext() ? OptionalLong.of(seeds.nextLong()) : OptionalLong.empty();
+            }
+        };
         var threads = new ArrayList<Thread>();
         for (int core = 0; core < Runtime.getRuntime().availableProcessors(); core++) {
             threads.add(Thread.ofPlatform().start(() -> {
-                long seed = next.getAndIncrement();
-                while (goesOn.test(seed)) {
-                    Simulation.Outcome outcome = Simulation.run(seed, false);
-                    synchronized (next) {
+                for (OptionalLong seed = next.get(); seed.isPresent(); seed = next.get()) {
+                    Simulation.Outcome outcome = Simulation.run(seed.getAsLong(), false);
+                    synchronized (turn) {
                         ended.accept(outcome);
                     }
-                    seed = next.getAndIncrement();
                 }
             }));
         }
@@ -67,13 +72,16 @@ public final class Explore {
         long until = System.nanoTime() + seconds * 1_000_000_000;
         var count = new AtomicInteger();
         var failures = new AtomicInteger();
-        seeds(first, _ -> System.nanoTime() < until, outcome -> {
-            count.incrementAndGet();
-            if (outcome.violation() != null) {
-                failures.incrementAndGet();
-                System.out.println(Report.of(outcome));
-            }
-        });
+        seeds(
+                LongStream.iterate(first, _ -> System.nanoTime() < until, seed -> seed + 1)
+                        .iterator(),
+                outcome -> {
+                    count.incrementAndGet();
+                    if (outcome.violation() != null) {
+                        failures.incrementAndGet();
+                        System.out.println(Report.of(outcome));
+                    }
+                });
         System.out.printf("%s seeds from %s on, %s violations%n", count.get(), first, failures.get());
         System.exit(failures.get() == 0 ? 0 : 1);
     }

@@ -35,6 +35,9 @@ final class History {
     record Value(String producer, long number) {
         static Value parse(String text) {
             int at = text.lastIndexOf('#');
+            if (at < 0) {
+                throw new Violation("no producer has written the record '%s'".formatted(text));
+            }
             return new Value(text.substring(0, at), Long.parseLong(text.substring(at + 1)));
         }
 

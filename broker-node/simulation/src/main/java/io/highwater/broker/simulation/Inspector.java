@@ -11,7 +11,6 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.simulation.History.Value;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -113,11 +112,7 @@ final class Inspector {
                     if (value != null && record.offset() >= from && record.offset() < partition.highWatermark()) {
                         simulation
                                 .history()
-                                .isAt(
-                                        partition.id(),
-                                        record.offset(),
-                                        Value.parse(value.toString(StandardCharsets.UTF_8)),
-                                        node.host());
+                                .isAt(partition.id(), record.offset(), Value.parse(Payloads.text(value)), node.host());
                     }
                 }
                 next = batch.nextOffset();

@@ -1,7 +1,10 @@
 package io.highwater.broker.simulation;
 
+import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.server.runtime.coordinator.LogReplay;
 import io.highwater.broker.simulation.SimulatedNode.End;
 import io.highwater.broker.simulation.Simulation.Danger;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -9,12 +12,14 @@ import java.util.random.RandomGenerator;
 final class Misfortunes {
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
+    private final Settings settings;
     private final Danger danger;
     private final RandomGenerator random;
     private boolean over;
 
-    Misfortunes(Simulation simulation, List<SimulatedNode> nodes, Danger danger, RandomGenerator random) {
-        this.danger = danger;
+    Misfortunes(Simulation simulation, List<SimulatedNode> nodes, Settings settings, RandomGenerator random) {
+        this.settings = settings;
+        this.danger = settings.danger();
         this.simulation = simulation;
         this.nodes = nodes;
         this.random = random;
@@ -22,6 +27,9 @@ final class Misfortunes {
 
     /// On a fiber.
     void run() {
+        if (settings.hasUnreliableReads()) {
+            nodes.forEach(node -> node.disk().failReadsWhere(this::failsToLoad));
+        }
         while (!over) {
             simulation.fibers().sleepMs(random.nextInt(20, 1_200));
             if (!over) {
@@ -30,11 +38,19 @@ final class Misfortunes {
         }
     }
 
-    /// Starts what has stopped, after a while; on a fiber.
+    /// Starts what has stopped, after a while, and stops a node that has lost a log directory; on a fiber.
     void restart() {
         while (true) {
             simulation.fibers().sleepMs(over ? 10 : random.nextInt(10, 1_000));
             nodes.stream().filter(SimulatedNode::isDown).forEach(SimulatedNode::start);
+            for (SimulatedNode node : nodes) {
+                if (node.hasFailedDirectory()) {
+                    simulation.reached(Situation.DIRECTORY_FAILED);
+                    if (over || random.nextInt(3) == 0) {
+                        node.stop();
+                    }
+                }
+            }
         }
     }
 
@@ -53,7 +69,30 @@ final class Misfortunes {
         });
     }
 
+    /// Only the reads of coordinators that load: after any other failed read a node gives up the directory at once.
+    private boolean failsToLoad(Path file) {
+        boolean isOfGroups = file.toString().contains(InternalTopics.CONSUMER_OFFSETS);
+        if (over
+                || !(isOfGroups || file.toString().contains(InternalTopics.TRANSACTION_STATE))
+                || !isLoading()
+                || random.nextInt(3) > 0) {
+            return false;
+        }
+        simulation.reached(isOfGroups ? Situation.GROUP_LOG_UNREADABLE : Situation.TRANSACTION_LOG_UNREADABLE);
+        return true;
+    }
+
+    private static boolean isLoading() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(LogReplay.class.getName())));
+    }
+
     private void strike(SimulatedNode node) {
+        if (settings.directories() > 1 && random.nextInt(4) == 0) {
+            node.breakDirectory();
+            later(node::mend);
+            return;
+        }
         switch (random.nextInt(nodes.size() == 1 ? 12 : 16)) {
             case 0, 1 -> node.crash(mayLosePower() ? End.POWER_LOSS : End.KILLED);
             case 2 -> node.crash(End.KILLED);

@@ -13,7 +13,6 @@ import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.simulation.History.Value;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -28,6 +27,8 @@ final class Producer {
     private static final short ALL = -1;
     private static final int IN_FLIGHT = 5;
     private static final int VERSION = 13;
+    /// A `Linger` waits only after eight full trips in a row.
+    private static final int BURST = 80;
     /// With too few replicas in sync, or too slow ones, it may have been written or not.
     private static final Set<ErrorCode> UNSURE = EnumSet.of(
             ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
@@ -46,10 +47,16 @@ final class Producer {
     /// a log takes any sequence number from a producer that it does not know, as Apache Kafka's does.
     private boolean trying = true;
 
+    /// Batches that are still to be sent at full speed, as by a producer that is held up by its requests in flight.
+    private int burstLeft;
+
+    private boolean hasHadBurst;
     private boolean finished;
 
     /// Records that travel together.
-    private record Batch(int sequence, long bornMs, List<Value> values) {}
+    ///
+    /// @param bytes the size of the first; see [Payloads]
+    private record Batch(int sequence, long bornMs, List<Value> values, int bytes) {}
 
     Producer(String name, TopicPartition partition, Simulation simulation, RandomGenerator random) {
         this.name = name;
@@ -75,11 +82,17 @@ final class Producer {
             if (nextNumber == 0) {
                 unacknowledged.addLast(next());
             }
-            while (!trying && !simulation.isEnding() && unacknowledged.size() < 1 + random.nextInt(IN_FLIGHT)) {
+            if (!hasHadBurst && simulation.payloads().areLarge() && random.nextInt(60) == 0) {
+                hasHadBurst = true;
+                burstLeft = BURST;
+            }
+            while (!trying
+                    && !simulation.isEnding()
+                    && unacknowledged.size() < (burstLeft > 0 ? IN_FLIGHT : 1 + random.nextInt(IN_FLIGHT))) {
                 unacknowledged.addLast(next());
             }
             if (sendAll()) {
-                simulation.fibers().sleepMs(random.nextInt(1, 60));
+                simulation.fibers().sleepMs(burstLeft > 0 ? 0 : random.nextInt(1, 60));
             } else {
                 trying = true;
                 giveUpOld();
@@ -112,7 +125,11 @@ final class Producer {
         for (int i = 0; i < count; i++) {
             values.add(new Value(name, nextNumber++));
         }
-        var batch = new Batch(nextSequence, simulation.time().nowMs(), values);
+        int bytes = burstLeft > 0
+                ? simulation.payloads().burstBytes()
+                : simulation.payloads().anyBytes();
+        burstLeft = Math.max(0, burstLeft - 1);
+        var batch = new Batch(nextSequence, simulation.time().nowMs(), values, bytes);
         nextSequence += count;
         return batch;
     }
@@ -141,8 +158,9 @@ final class Producer {
     private ProduceRequest request(Batch batch, Topology.Leader leader) {
         var builder = new RecordBatchBuilder(Compression.NONE).producer(id, epoch, batch.sequence());
         long nowMs = simulation.wallClockMs();
-        batch.values()
-                .forEach(value -> builder.append(nowMs, null, value.toString().getBytes(StandardCharsets.UTF_8)));
+        for (int i = 0; i < batch.values().size(); i++) {
+            builder.append(nowMs, null, Payloads.of(batch.values().get(i).toString(), i == 0 ? batch.bytes() : 0));
+        }
         ByteBuf records = builder.build(ByteBufAllocator.DEFAULT);
         var data = new ProduceRequest.PartitionProduceData()
                 .index(partition.partition())

@@ -10,7 +10,6 @@ import io.highwater.broker.protocol.record.RecordBatches;
 import io.highwater.broker.protocol.record.RecordIterator;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.simulation.History.Value;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +18,9 @@ import java.util.random.RandomGenerator;
 /// A consumer without a group. It reads along, goes back now and then, and tells the history what it sees.
 final class Reader {
     private static final int VERSION = 17;
+    /// The last version that names its topics. Their rights are looked up before they are.
+    private static final int BY_NAME = 12;
+
     private static final int MAX_WAIT_MS = 200;
 
     private final String name;
@@ -91,16 +93,18 @@ final class Reader {
                 .partition(partition.partition())
                 .currentLeaderEpoch(leader.epoch())
                 .fetchOffset(position)
-                .partitionMaxBytes(random.nextInt(1, 4_000));
+                .partitionMaxBytes(simulation.payloads().fetchBytes(random));
+        boolean byName = simulation.access() != Access.OPEN && random.nextBoolean();
+        var topic = new FetchRequest.FetchTopic().partitions(List.of(wanted));
         var request = new FetchRequest()
                 .maxWaitMs(MAX_WAIT_MS)
                 .minBytes(1)
                 .maxBytes(1_000_000)
                 .sessionEpoch(-1)
-                .topics(List.of(
-                        new FetchRequest.FetchTopic().topicId(leader.topicId()).partitions(List.of(wanted))));
+                .topics(List.of(byName ? topic.topic(partition.topic()) : topic.topicId(leader.topicId())));
         try {
-            FetchResponse response = Fibers.await(line.send(node, ApiKey.FETCH, VERSION, request, FetchResponse::read));
+            FetchResponse response = Fibers.await(
+                    line.send(node, ApiKey.FETCH, byName ? BY_NAME : VERSION, request, FetchResponse::read));
             if (response.errorCode() == 0 && !response.responses().isEmpty()) {
                 return take(response.responses().getFirst().partitions().getFirst(), leader, node, known);
             }
@@ -139,6 +143,7 @@ final class Reader {
     }
 
     private void take(RecordBatch batch, long highWatermark) {
+        simulation.payloads().wasRead(batch);
         var records = RecordIterator.of(batch);
         while (records.hasNext()) {
             var record = records.next();
@@ -154,7 +159,7 @@ final class Reader {
                 throw new Violation("%s wanted offset %s of %s and was given %s"
                         .formatted(name, position, partition, record.offset()));
             }
-            Value value = Value.parse(bytes.toString(StandardCharsets.UTF_8));
+            Value value = Value.parse(Payloads.text(bytes));
             simulation.history().isAt(partition, record.offset(), value, name);
             seen.put(record.offset(), value);
             position = record.offset() + 1;

@@ -20,7 +20,7 @@ final class Report {
         }
         var trace = new StringWriter();
         violation.printStackTrace(new PrintWriter(trace, true));
-        return "seed %s: %s%nreplay: mvn -q -pl broker-node/simulation -am -Psimulate -Dsimulate=\"seed %s\" verify%nthe newest of what happened:%n%s%n%s"
+        return "seed %s: %s%nreplay: mvn -q -pl broker-node/simulation -am -Psimulate -DskipTests -Dsimulate=\"seed %s\" verify%nthe newest of what happened:%n%s%n%s"
                 .formatted(
                         outcome.seed(),
                         violation.getMessage(),

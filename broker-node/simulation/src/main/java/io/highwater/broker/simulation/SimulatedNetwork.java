@@ -127,6 +127,10 @@ final class SimulatedNetwork {
             this.connection = connection;
         }
 
+        String host() {
+            return host;
+        }
+
         void listen(Listener hears) {
             listener = hears;
             if (!arriving.isEmpty()) {

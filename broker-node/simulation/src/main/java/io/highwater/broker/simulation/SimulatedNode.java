@@ -5,10 +5,12 @@ import io.highwater.broker.server.BrokerNode;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.controller.DuplicateNodeException;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.shard.Shards;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +72,7 @@ final class SimulatedNode {
         this.random = random;
         this.properties = new HashMap<>(properties);
         this.properties.put("node.id", Integer.toString(id));
-        this.properties.put("log.dirs", "/data");
+
         this.properties.put("listeners", "%s://%s:%s".formatted(LISTENER, host(), PORT));
         disk.onCrash(() -> crashed(End.POWER_LOSS));
         disk.delay(() -> {
@@ -82,7 +84,13 @@ final class SimulatedNode {
 
     @Override
     public String toString() {
-        return running == null ? host() + " is down" : running.ready ? host() + " runs" : host() + " is starting";
+        BrokerNode broker = broker();
+        if (broker == null) {
+            return host() + (running == null ? " is down" : " is starting");
+        }
+        ClusterMetadata metadata = broker.parts().metadata();
+        return "%s runs; offline: %s, stalled: %s"
+                .formatted(host(), metadata.offline().all(), metadata.stalls().describe());
     }
 
     int id() {
@@ -108,6 +116,21 @@ final class SimulatedNode {
         return running != null && running.ready ? running.broker : null;
     }
 
+    /// Whether it is in service without one of its log directories, which only its next start tries again.
+    boolean hasFailedDirectory() {
+        BrokerNode broker = broker();
+        return broker != null && !broker.storage().directories().failed().isEmpty();
+    }
+
+    /// Whether it is in service and `/health` would say so.
+    boolean isHealthy() {
+        BrokerNode broker = broker();
+        return broker != null
+                && !hasFailedDirectory()
+                && broker.parts().metadata().offline().count() == 0
+                && broker.parts().metadata().stalls().describe().isEmpty();
+    }
+
     long wallClockMs() {
         return EPOCH_MS + simulation.time().nowMs() + clockOffsetMs;
     }
@@ -130,6 +153,15 @@ final class SimulatedNode {
         isDiskBroken = true;
     }
 
+    /// All operations in one of its log directories fail.
+    void breakDirectory() {
+        String[] all = Objects.requireNonNull(properties.get("log.dirs")).split(",");
+        Path directory = Path.of(all[random.nextInt(all.length)]);
+        simulation.note("%s: %s fails", host(), directory);
+        disk.failWhere(path -> path.startsWith(directory));
+        isDiskTroubled = true;
+    }
+
     /// How long the disk takes for an operation, typically.
     void setDiskNs(long ns) {
         diskNs = ns;
@@ -141,6 +173,7 @@ final class SimulatedNode {
         isDiskBroken = false;
         disk.setFreeBytes(Long.MAX_VALUE / 2);
         disk.failForces(false);
+        disk.failWhere(_ -> false);
         disk.failAfter(Long.MAX_VALUE / 2);
     }
 
@@ -267,7 +300,8 @@ final class SimulatedNode {
             return false;
         }
         var shard = here.shards.all().get(random.nextInt(here.shards.all().size()));
-        var client = new ClientConnection(++connections, shard, LISTENER, InetAddress.getLoopbackAddress());
+        var client = new ClientConnection(++connections, shard, LISTENER, InetAddress.getLoopbackAddress())
+                .as(simulation.access().userOf(connection.client.host()));
         connection.server.listen(new ServerConnection(
                 client, Objects.requireNonNull(here.broker).dispatcher(), connection.server, here.life));
         return true;

@@ -8,16 +8,13 @@ import io.highwater.broker.protocol.message.CreateTopicsResponse;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
@@ -34,8 +31,6 @@ public final class Simulation {
 
     private static final long EPOCH_MS = 1_700_000_000_000L;
     private static final String TOPIC = "events";
-    private static final int REPLICAS = 3;
-    private static final int VOTERS = 3;
 
     static {
         JournalLog.install();
@@ -59,6 +54,8 @@ public final class Simulation {
     private final Misfortunes misfortunes;
     private final Set<Long> producerIds = new HashSet<>();
     private final Settings settings;
+    private final Payloads payloads;
+    private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
     private volatile @Nullable Violation violation;
     private volatile boolean wasDisturbed;
     private boolean ending;
@@ -75,90 +72,31 @@ public final class Simulation {
         MACHINES
     }
 
-    /// What differs between the histories, besides chance.
-    private record Settings(
-            int nodes,
-            Danger danger,
-            int partitions,
-            long workMs,
-            long deliveryTimeoutMs,
-            Map<String, String> properties) {
-        static Settings draw(SplittableRandom random) {
-            var properties = new HashMap<String, String>();
-            properties.put("offsets.topic.num.partitions", "2");
-            properties.put("transaction.state.log.num.partitions", "2");
-            properties.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200");
-            int nodes = switch (random.nextInt(8)) {
-                case 0, 1 -> 1;
-                case 2, 3 -> VOTERS + 1;
-                default -> VOTERS;
-            };
-            Danger danger = switch (random.nextInt(4)) {
-                case 0 -> Danger.PROCESSES;
-                case 1 -> nodes == 1 ? Danger.MACHINES : Danger.ONE_MACHINE;
-                default -> Danger.MACHINES;
-            };
-            properties.put("flush.mode", danger == Danger.MACHINES ? "group-commit" : "page-cache");
-            // So small that checkpoints are frequent, and some flushes find the journal full.
-            properties.put("highwater.journal.bytes", "32768");
-            if (nodes > 1) {
-                properties.put("min.insync.replicas", "2");
-                properties.put("highwater.cluster.id", "AAAAAAAAQACAAAAAAAAAAA");
-                properties.put("leader.imbalance.check.interval.seconds", "2");
-                properties.put(
-                        "metadata.log.max.record.bytes.between.snapshots",
-                        Integer.toString(random.nextInt(1_000, 40_000)));
-            }
-            properties.put("offsets.topic.replication.factor", Integer.toString(Math.min(REPLICAS, nodes)));
-            properties.put("log.roll.ms", Integer.toString(random.nextInt(50, 5_000)));
-            properties.put("log.index.interval.bytes", Integer.toString(random.nextInt(1, 2_000)));
-            properties.put("log.cleaner.threads", "0");
-            properties.put("group.min.session.timeout.ms", "100");
-            properties.put("highwater.http.port", "-1");
-            properties.put("auto.create.topics.enable", "false");
-            return new Settings(
-                    nodes,
-                    danger,
-                    random.nextInt(1, 4),
-                    random.nextLong(1_500, 6_000),
-                    random.nextLong(1_500, 20_000),
-                    properties);
-        }
-
-        int replicas() {
-            return Math.min(REPLICAS, nodes);
-        }
-
-        /// The first three vote from the beginning; a later node asks them for the voters.
-        Map<String, String> propertiesOf(int id) {
-            var all = new HashMap<>(properties);
-            if (nodes > 1 && id <= VOTERS) {
-                all.put("controller.quorum.voters", voters("%1$s@node%1$s:%2$s"));
-            } else if (nodes > 1) {
-                all.put("controller.quorum.bootstrap.servers", voters("node%1$s:%2$s"));
-            }
-            return all;
-        }
-
-        private static String voters(String format) {
-            return IntStream.rangeClosed(1, VOTERS)
-                    .mapToObj(id -> format.formatted(id, SimulatedNode.PORT))
-                    .collect(Collectors.joining(","));
-        }
-    }
-
     /// How a history ended.
     ///
     /// @param fingerprint the same whenever the seed is run
     /// @param violation   null when everything was as it must be
     /// @param journal     the newest lines of what happened
+    /// @param reached     the rare situations in it
     public record Outcome(
             long seed,
             long fingerprint,
             long events,
             int records,
             @Nullable RuntimeException violation,
-            List<String> journal) {}
+            List<String> journal,
+            Set<Situation> reached) {
+        /// Of a history without rare situations.
+        public Outcome(
+                long seed,
+                long fingerprint,
+                long events,
+                int records,
+                @Nullable RuntimeException violation,
+                List<String> journal) {
+            this(seed, fingerprint, events, records, violation, journal, Set.of());
+        }
+    }
 
     private Simulation(long seed, boolean printed) {
         this.seed = seed;
@@ -170,14 +108,16 @@ public final class Simulation {
             fail(intrusion, null);
         });
         this.network = new SimulatedNetwork(time, random.split());
-        this.settings = Settings.draw(random.split());
+        SplittableRandom ofSettings = random.split();
+        this.settings = Settings.draw(ofSettings);
+        this.payloads = new Payloads(this, settings.hasLargeRecords(), ofSettings);
         for (int id = 1; id <= settings.nodes(); id++) {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));
         }
         this.workload = seed % 2 == 0
                 ? new RecordWorkload(this, nodes, partitions(), random.split())
                 : new TransactionWorkload(this, partitions(), random.split());
-        this.misfortunes = new Misfortunes(this, nodes, settings.danger(), random.split());
+        this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
     }
 
     /// Runs a seed to its end.
@@ -203,7 +143,13 @@ public final class Simulation {
             }
 
             return new Outcome(
-                    seed, journal.fingerprint(), time.count(), workload.records(), violation, journal.newest());
+                    seed,
+                    journal.fingerprint(),
+                    time.count(),
+                    workload.records(),
+                    violation,
+                    journal.newest(),
+                    Set.copyOf(reached));
         } finally {
             JournalLog.write(null);
         }
@@ -211,13 +157,20 @@ public final class Simulation {
 
     private void live() {
         createTopic();
+        if (settings.access() != Access.OPEN) {
+            settings.access().grant(TOPIC, this, nodes);
+            begin(new Stranger(partitions(), this, random.split())::run);
+        }
         workload.begin();
 
         begin(new QuorumWatch(this, random.split())::run);
 
         begin(misfortunes::run);
         begin(misfortunes::restart);
-        if (settings.nodes() > VOTERS) {
+        if (settings.directories() > 1) {
+            begin(new DirectoryMover(this, random.split())::run);
+        }
+        if (settings.nodes() > Settings.VOTERS) {
             begin(new Operator(partitions(), settings.nodes(), settings.replicas(), this, random.split())::run);
         }
         fibers.sleepMs(settings.workMs());
@@ -229,6 +182,9 @@ public final class Simulation {
             fibers.sleepMs(50);
         }
         workload.audit();
+        while (!nodes.stream().allMatch(SimulatedNode::isHealthy)) {
+            fibers.sleepMs(50);
+        }
         over = true;
     }
 
@@ -295,6 +251,18 @@ public final class Simulation {
         return history;
     }
 
+    Payloads payloads() {
+        return payloads;
+    }
+
+    Access access() {
+        return settings.access();
+    }
+
+    void reached(Situation situation) {
+        reached.add(situation);
+    }
+
     SimulatedNode node(int id) {
         return nodes.get(id - 1);
     }
@@ -308,7 +276,7 @@ public final class Simulation {
 
     /// Whether all nodes are in service and every replica has everything that was committed.
     boolean isWhole() {
-        if (nodes.stream().anyMatch(node -> node.broker() == null)) {
+        if (nodes.stream().anyMatch(node -> node.broker() == null || node.hasFailedDirectory())) {
             return false;
         }
         ClusterMetadata newest = nodes.stream()

@@ -29,7 +29,6 @@ import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +133,10 @@ final class TransactionClient {
         ByteBuf records = new RecordBatchBuilder(Compression.NONE)
                 .producer(producer.id(), producer.epoch(), sequences.merge(partition, 1, Integer::sum) - 1)
                 .transactional()
-                .append(simulation.wallClockMs(), null, value.getBytes(StandardCharsets.UTF_8))
+                .append(
+                        simulation.wallClockMs(),
+                        null,
+                        Payloads.of(value, simulation.payloads().anyBytes()))
                 .build(ByteBufAllocator.DEFAULT);
         var data = new ProduceRequest.PartitionProduceData()
                 .index(partition.partition())

@@ -2,62 +2,80 @@ package io.highwater.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongPredicate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Some histories are the same in every build, and others are new in each.
+/// The same histories in every build; [Explore] runs new ones.
 ///
-/// `-Dsim.seed=7` runs one history, `-Dsim.seeds=5000` more of the same ones, `-Dsim.seconds=600` new ones for longer.
+/// `-Dsim.seed=7` runs one history, and `-Dsim.seeds=5000` those of the first 5000 seeds.
 class ClusterSimulationTest {
     private static final String ONLY = "sim.seed";
+    private static final int FIRST_SEEDS = 40;
+
+    /// Seeds that have found a bug. A history changes with the timing of the broker, so each bug has a test of its own,
+    /// too.
+    private static final Map<Long, String> FINDERS = Map.ofEntries(
+            Map.entry(1_798_299_626_591L, "a coordinator whose log could not be read once was never loaded"),
+            Map.entry(34L, "a node that was starting told a consumer with rights that it had none"),
+            Map.entry(146L, "a follower that had changed its log directory was dropped by its fetcher"),
+            Map.entry(195L, "a leader that had changed its log directory told its followers of no more records"),
+            Map.entry(374L, "a directory that failed at the end of a move stayed in use"),
+            Map.entry(469L, "a replica whose disk had failed was taken back into sync"),
+            Map.entry(550L, "a failed deletion after a move was thrown at the thread"));
+
+    private static final List<Simulation.Outcome> OUTCOMES = new ArrayList<>();
+
+    @BeforeAll
+    static void runTheHistories() {
+        Explore.seeds(seeds().distinct().iterator(), OUTCOMES::add);
+        OUTCOMES.sort(Comparator.comparingLong(Simulation.Outcome::seed));
+    }
+
+    private static LongStream seeds() {
+        Long only = Long.getLong(ONLY);
+        if (only != null) {
+            return LongStream.of(only);
+        }
+        // A mutation is found only by a history in which nothing is wrong without it.
+        LongStream known = LongStream.concat(FINDERS.keySet().stream().mapToLong(seed -> seed), MutationTest.seeds());
+        return LongStream.concat(LongStream.range(0, Integer.getInteger("sim.seeds", FIRST_SEEDS)), known);
+    }
 
     @Test
     void nothingThatClientsWereToldTurnsOutWrong() {
-        long first = Long.getLong(ONLY, 0);
-        long end = first + (System.getProperty(ONLY) == null ? Integer.getInteger("sim.seeds", 50) : 1);
-
-        nothingTurnsOutWrong(first, seed -> seed < end);
+        assertThat(OUTCOMES.stream()
+                        .filter(outcome -> outcome.violation() != null)
+                        .limit(3)
+                        .map(Report::of))
+                .isEmpty();
+        assertThat(OUTCOMES.stream().mapToInt(Simulation.Outcome::records).sum())
+                .as("records that were written and read")
+                .isGreaterThan(OUTCOMES.size() * 20);
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @DisabledIfSystemProperty(named = ONLY, matches = ".*")
-    void nothingTurnsOutWrongInNewHistories() {
-        long first = System.currentTimeMillis();
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(Integer.getInteger("sim.seconds", 20));
-
-        int count = nothingTurnsOutWrong(first, _ -> System.nanoTime() < endNs);
-
-        System.out.printf("%s new histories, from seed %s on%n", count, first);
-    }
-
-    /// Runs seeds as long as they are wanted and fails with the reports of the first violations.
-    ///
-    /// @return how many
-    private static int nothingTurnsOutWrong(long first, LongPredicate isWanted) {
-        var violations = new CopyOnWriteArrayList<String>();
-        var count = new AtomicInteger();
-        var records = new AtomicInteger();
-        Explore.seeds(first, seed -> isWanted.test(seed) && violations.size() < 3, outcome -> {
-            count.incrementAndGet();
-            records.addAndGet(outcome.records());
-            if (outcome.violation() != null) {
-                violations.add(Report.of(outcome));
-            }
-        });
-
-        assertThat(violations).isEmpty();
-        assertThat(records).as("records that were written and read").hasValueGreaterThan(count.get() * 20);
-        return count.get();
+    void someHistoryReaches(Situation situation) {
+        assertThat(OUTCOMES.stream()
+                        .flatMap(outcome -> outcome.reached().stream())
+                        .distinct())
+                .contains(situation);
     }
 
     @Test
     void aSeedReproducesItsHistoryExactly() {
-        Simulation.Outcome once = Simulation.run(4_711, false);
-        Simulation.Outcome again = Simulation.run(4_711, false);
+        Simulation.Outcome once = OUTCOMES.getFirst();
+
+        Simulation.Outcome again = Simulation.run(once.seed(), false);
 
         assertThat(again.journal()).isEqualTo(once.journal());
         assertThat(again.fingerprint()).isEqualTo(once.fingerprint());

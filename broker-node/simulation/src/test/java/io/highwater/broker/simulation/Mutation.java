@@ -32,23 +32,19 @@ import javax.tools.ToolProvider;
 /// @param file     source, from the root of the broker's modules on
 /// @param original the right code; must be in the file exactly once
 /// @param mutant   the wrong code
-/// @param skipped  histories before the first that shows a rare bug; they change with the timing of the broker
-record Mutation(String lesson, String file, String original, String mutant, int skipped) {
+/// @param seed     of a history that shows the bug. If the timing of the broker changes, a later one must show it
+record Mutation(String lesson, String file, String original, String mutant, long seed) {
     private static final String OURS = "io.highwater.";
     private static final Path MODULES =
             Path.of(System.getProperty("modules", "..")).toAbsolutePath().normalize();
 
-    Mutation(String lesson, String file, String original, String mutant) {
-        this(lesson, file, original, mutant, 0);
-    }
-
     /// Runs seeds until one fails, each as [Simulation#run] does; returns how many it took, -1 when none failed.
-    int seedsUntilFound(long first, int limit) {
+    int seedsUntilFound(int limit) {
         var world = new World(compile());
         try {
             var search = world.loadClass(Simulation.class.getPackageName() + ".Explore")
                     .getMethod("firstViolation", long.class, int.class);
-            return (int) search.invoke(null, first + 2L * skipped, limit);
+            return (int) search.invoke(null, seed, limit);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(lesson, e.getCause());
         } catch (ReflectiveOperationException e) {

@@ -2,6 +2,7 @@ package io.highwater.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -15,7 +16,11 @@ class MutationTest {
     private static final int MOST_SEEDS = 60;
     private static final String LOG = "log/src/main/java/io/highwater/broker/log/";
     private static final String CORE = "core/src/main/java/io/highwater/broker/core/";
-    private static final String RUNTIME = "server/src/main/java/io/highwater/broker/server/runtime/";
+    private static final String SERVER = "server/src/main/java/io/highwater/broker/server/";
+    private static final String RUNTIME = SERVER + "runtime/";
+
+    /// On a task of its own, where no handler catches it.
+    private static final String ALARM = "shard.execute(() -> { throw new AssertionError(); });";
 
     static Stream<Mutation> mutations() {
         return Stream.of(
@@ -24,54 +29,62 @@ class MutationTest {
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
-                        53),
+                        0),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
                         "return SequenceCheck.DUPLICATE;",
-                        "return SequenceCheck.OUT_OF_ORDER;"),
+                        "return SequenceCheck.OUT_OF_ORDER;",
+                        0),
                 new Mutation(
                         "PostgreSQL and others: an fsync that does not happen",
                         LOG + "FlushTask.java",
                         "files.forEach(file -> file.file().force());",
-                        ""),
+                        "",
+                        0),
                 new Mutation(
                         "a write-ahead log that no start reads",
                         LOG + "journal/Replay.java",
                         "segment.write(entry.bytes(), entry.position());",
-                        ""),
+                        "",
+                        0),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/ImageFold.java",
                         "nextProducerId = block.nextProducerId();",
-                        "{}"),
+                        "{}",
+                        0),
                 new Mutation(
                         "KIP-101: a follower does not look for divergence",
                         CORE + "replication/PartitionFollower.java",
                         "log.nextOffset(), log.lastEpoch());",
                         "log.nextOffset(), -1);",
-                        10),
+                        0),
                 new Mutation(
                         "Jepsen on Redpanda: acknowledged by the leader alone",
                         CORE + "replication/PartitionLeader.java",
                         "slowest = Math.min(slowest, progress(replica).nextOffset());",
-                        ""),
+                        "",
+                        0),
                 new Mutation(
                         "KIP-320: another leader in the same epoch",
                         CORE + "controller/PartitionImage.java",
                         "sameLeader ? leaderEpoch : leaderEpoch + 1,",
-                        "leaderEpoch,"),
+                        "leaderEpoch,",
+                        0),
                 new Mutation(
                         "a coordinator answers before it has read what groups committed",
                         RUNTIME + "coordinator/LogReplay.java",
                         "partition.logStartOffset()",
-                        "partition.nextOffset()"),
+                        "partition.nextOffset()",
+                        0),
                 new Mutation(
                         "Redpanda 3003: success is reported after another leader took over",
                         RUNTIME + "partition/Partition.java",
                         "end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "
                                 + "\"another node leads the partition now\"));",
-                        "end(before, AppendOutcome.written(0, -1, 0));"),
+                        "end(before, AppendOutcome.written(0, -1, 0));",
+                        0),
                 new Mutation(
                         "KAFKA-14704: the high watermark comes from an answer that says where logs diverge",
                         RUNTIME + "partition/Following.java",
@@ -82,7 +95,7 @@ class MutationTest {
                             yield truncate(truncation);
                         }\
                         """,
-                        10),
+                        0),
                 new Mutation(
                         "KIP-101: a new follower cuts its log off at its high watermark",
                         RUNTIME + "partition/Partition.java",
@@ -92,13 +105,25 @@ class MutationTest {
                         deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
                         change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
                         """,
-                        62),
+                        0),
+                new Mutation(
+                        "a coordinator gives up when a read fails once",
+                        RUNTIME + "coordinator/LogReplay.java",
+                        "partition.shard().schedule(backoffMs,",
+                        "partition.shard().schedule(Integer.MAX_VALUE,",
+                        0),
+                new Mutation(
+                        "a denial counts as a permission",
+                        SERVER + "security/AclRights.java",
+                        ".map(Acl::allows)",
+                        ".map(_ -> true)",
+                        0),
                 new Mutation(
                         "Raft: committed when the leader alone has it",
                         CORE + "raft/Leadership.java",
                         "return falling.get(voters.majority() - 1);",
                         "return falling.getFirst();",
-                        10));
+                        0));
     }
 
     static Stream<Mutation> mutationsOfTransactions() {
@@ -108,50 +133,80 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
                         "shard.run(",
-                        48),
+                        1),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
                         "if (isLate(marker, known))",
-                        "if (false)"),
+                        "if (false)",
+                        1),
                 new Mutation(
                         "the last stable offset passes an open transaction",
                         LOG + "producer/OpenTransactions.java",
                         "Math.min(firstOpen(), forReaders.firstOffset(highWatermark))",
-                        "forReaders.firstOffset(highWatermark)"),
+                        "forReaders.firstOffset(highWatermark)",
+                        1),
                 new Mutation(
                         "KAFKA-14402: a late batch opens a transaction that no coordinator knows",
                         RUNTIME + "partition/TransactionGate.java",
                         "write.verdict().complete(answer);",
-                        "write.verdict().complete(ErrorCode.NONE);"),
+                        "write.verdict().complete(ErrorCode.NONE);",
+                        1),
                 new Mutation(
                         "a new coordinator does not finish what the last one has decided",
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "coordinator.onLoaded();",
-                        ""),
+                        "",
+                        1),
                 new Mutation(
                         "the offsets of an aborted transaction take effect",
                         CORE + "group/Offsets.java",
                         "if (commits)",
-                        "if (true)"));
+                        "if (true)",
+                        1));
+    }
+
+    /// Not bugs but alarms, in code that no client can tell to have run.
+    static Stream<Mutation> probes() {
+        return Stream.of(
+                new Mutation(
+                        "a flush lingers",
+                        RUNTIME + "partition/FlushGroup.java",
+                        "alarm.ringBy(Math.min(latestMs, linger.untilMs()));",
+                        ALARM,
+                        0),
+                new Mutation(
+                        "an answer to a follower lingers",
+                        SERVER + "api/fetch/ReplicaSession.java",
+                        "alarm.ringBy(linger.untilMs());",
+                        ALARM,
+                        0));
+    }
+
+    static LongStream seeds() {
+        return Stream.of(mutations(), mutationsOfTransactions(), probes())
+                .flatMap(all -> all)
+                .mapToLong(Mutation::seed);
     }
 
     @ParameterizedTest
-    @MethodSource("mutations")
+    @MethodSource({"mutations", "mutationsOfTransactions"})
     void theSimulationFindsTheBug(Mutation mutation) {
-        isFound(mutation, 0);
+        isFound(mutation);
     }
 
     @ParameterizedTest
-    @MethodSource("mutationsOfTransactions")
-    void theSimulationFindsTheBugInTransactions(Mutation mutation) {
-        isFound(mutation, 1);
+    @MethodSource("probes")
+    void theSimulationReachesTheCode(Mutation probe) {
+        isFound(probe);
     }
 
-    private static void isFound(Mutation mutation, long firstSeed) {
-        int seeds = mutation.seedsUntilFound(firstSeed, MOST_SEEDS);
+    private static void isFound(Mutation mutation) {
+        int seeds = mutation.seedsUntilFound(Integer.getInteger("most", MOST_SEEDS));
 
         assertThat(seeds).as(mutation.lesson()).isPositive();
-        System.out.printf("%4s seeds: %s%n", seeds, mutation.lesson());
+        if (seeds > 1) {
+            System.out.printf("quicker with seed %s: %s%n", mutation.seed() + 2L * (seeds - 1), mutation.lesson());
+        }
     }
 }

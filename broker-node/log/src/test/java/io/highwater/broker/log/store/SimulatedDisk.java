@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// A disk in memory that forgets like a real one.
@@ -39,6 +40,8 @@ public final class SimulatedDisk implements Disk {
     private int boots;
     private Runnable onCrash = () -> {};
     private Runnable delay = () -> {};
+    private Predicate<Path> failing = _ -> false;
+    private Predicate<Path> unreadable = _ -> false;
 
     /// A change of names that may be lost until its directory is forced.
     private record NameChange(Path directory, TreeMap<Path, Inode> after) {}
@@ -151,6 +154,16 @@ public final class SimulatedDisk implements Disk {
         failAt = operations + count;
     }
 
+    /// Operations on these paths fail from now on; open files can still be read.
+    public void failWhere(Predicate<Path> isFailing) {
+        failing = isFailing;
+    }
+
+    /// Is asked before each read of an open file whether it fails.
+    public void failReadsWhere(Predicate<Path> isUnreadable) {
+        unreadable = isUnreadable;
+    }
+
     /// Whether forcing a file or directory fails from now on.
     public void failForces(boolean fail) {
         failForces = fail;
@@ -218,7 +231,7 @@ public final class SimulatedDisk implements Disk {
             onCrash.run();
             throw new SimulatedCrash();
         }
-        if (operations >= failAt) {
+        if (operations >= failAt || failing.test(path)) {
             throw new DirectoryFaultException(
                     action, path, DirectoryFaultException.WHOLE_FILE, new IOException("simulated"));
         }
@@ -472,6 +485,9 @@ public final class SimulatedDisk implements Disk {
         @Override
         public int read(ByteBuf target, long position, int length) {
             requireOpen();
+            if (unreadable.test(path)) {
+                throw new DirectoryFaultException("read", path, position, new IOException("simulated"));
+            }
             var count = (int) Math.max(0, Math.min(length, inode.data.length - position));
             if (count > 0) {
                 target.writeBytes(inode.data, (int) position, count);

@@ -1,0 +1,103 @@
+package io.highwater.broker.simulation;
+
+import io.highwater.broker.core.controller.security.Acl;
+import io.highwater.broker.core.controller.security.AclOperation;
+import io.highwater.broker.core.controller.security.ResourcePattern.PatternType;
+import io.highwater.broker.core.controller.security.ResourceType;
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.message.CreateAclsRequest;
+import io.highwater.broker.protocol.message.CreateAclsRequest.AclCreation;
+import io.highwater.broker.protocol.message.CreateAclsResponse;
+import io.highwater.broker.server.BrokerNode;
+import io.highwater.broker.server.security.Principal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Who may do what in a history with the authorizer. Nodes and operators are super users, and the clients of the
+/// workload have ACLs: to refuse one of them is a violation. The [Stranger] has no rights.
+enum Access {
+    /// There is no authorizer.
+    OPEN,
+    /// No ACL names the stranger.
+    BY_NAME,
+    /// ACLs allow all users, and others deny the stranger.
+    ALL_BUT_ONE;
+
+    private static final String ROOT = "root";
+    private static final String APPLICATION = "application";
+    private static final Set<String> OPERATORS = Set.of("admin", "operator", "watch");
+
+    /// For all nodes.
+    Map<String, String> properties() {
+        return this == OPEN
+                ? Map.of()
+                : Map.of(
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "super.users",
+                        Principal.user(ROOT).toString());
+    }
+
+    /// The user that a host has logged in as; the login itself is not simulated.
+    Principal userOf(String host) {
+        if (this == OPEN) {
+            return Principal.ANONYMOUS;
+        }
+        boolean isRoot = host.startsWith("node") || OPERATORS.contains(host);
+        return Principal.user(isRoot ? ROOT : host.equals(Stranger.NAME) ? Stranger.NAME : APPLICATION);
+    }
+
+    /// Creates the ACLs and waits until all nodes have them, on a fiber.
+    void grant(String topic, Simulation simulation, List<SimulatedNode> nodes) {
+        var admin = new Client("admin", simulation);
+        var request = new CreateAclsRequest().creations(acls(topic));
+        while (!nodes.stream().allMatch(Access::hasAcls)) {
+            try {
+                admin.ask(simulation.anyNode(), ApiKey.CREATE_ACLS, 3, request, CreateAclsResponse::read, 5_000);
+            } catch (Client.NoAnswerException _) {
+                // Not started yet.
+            }
+            simulation.fibers().sleepMs(20);
+        }
+    }
+
+    private static boolean hasAcls(SimulatedNode node) {
+        BrokerNode broker = node.broker();
+        return broker != null
+                && !broker.parts().metadata().image().security().acls().byId().isEmpty();
+    }
+
+    private List<AclCreation> acls(String topic) {
+        String user = this == BY_NAME ? APPLICATION : "*";
+        var acls = new ArrayList<>(List.of(
+                allow(user, AclOperation.WRITE, ResourceType.TOPIC, topic),
+                allow(user, AclOperation.READ, ResourceType.TOPIC, topic),
+                allow(user, AclOperation.READ, ResourceType.GROUP, "*"),
+                allow(user, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, "*"),
+                // For the markers that transactional clients repeat.
+                allow(APPLICATION, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)));
+        if (this == ALL_BUT_ONE) {
+            acls.add(allow(Stranger.NAME, AclOperation.ALL, ResourceType.TOPIC, topic)
+                    .permissionType(code(Acl.Permission.DENY)));
+        }
+        return acls;
+    }
+
+    private static AclCreation allow(String user, AclOperation operation, ResourceType type, String name) {
+        return new AclCreation()
+                .principal(Principal.user(user).toString())
+                .host("*")
+                .permissionType(code(Acl.Permission.ALLOW))
+                .operation(code(operation))
+                .resourceType(code(type))
+                .resourcePatternType(code(PatternType.LITERAL))
+                .resourceName(name);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // these enums are declared in the order of the protocol
+    private static byte code(Enum<?> value) {
+        return (byte) value.ordinal();
+    }
+}

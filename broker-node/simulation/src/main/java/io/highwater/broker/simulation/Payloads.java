@@ -1,0 +1,74 @@
+package io.highwater.broker.simulation;
+
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.random.RandomGenerator;
+
+/// The values of records: a text by which the checkers know them, padded with spaces to the size of the record.
+final class Payloads {
+    private static final byte PADDING = ' ';
+    private static final int KIB = 1024;
+
+    /// A simulated file is copied with each write, so a history can afford only some large records.
+    private static final int LARGE_RECORDS = 4;
+
+    private final Simulation simulation;
+    private final RandomGenerator random;
+    private final boolean areLarge;
+    private int largeLeft;
+
+    /// @param areLarge whether there are others than those of a few bytes
+    Payloads(Simulation simulation, boolean areLarge, RandomGenerator random) {
+        this.simulation = simulation;
+        this.random = random;
+        this.areLarge = areLarge;
+        this.largeLeft = areLarge ? LARGE_RECORDS : 0;
+    }
+
+    boolean areLarge() {
+        return areLarge;
+    }
+
+    /// The size of the next record: mostly 0, for no more than its text, and now and then up to 300 KiB.
+    int anyBytes() {
+        if (largeLeft == 0 || random.nextInt(30) > 0) {
+            return 0;
+        }
+        largeLeft--;
+        return random.nextInt((random.nextBoolean() ? 16 : 260) * KIB, 300 * KIB + 1);
+    }
+
+    /// The size of a record in a burst: large enough that the broker's `Linger` waits for it.
+    int burstBytes() {
+        return random.nextInt(4 * KIB, 8 * KIB);
+    }
+
+    /// How much a reader asks for: often less than a batch.
+    int fetchBytes(RandomGenerator ofReader) {
+        return ofReader.nextInt(1, areLarge && ofReader.nextBoolean() ? 400 * KIB : 4_000);
+    }
+
+    static byte[] of(String text, int bytes) {
+        byte[] own = text.getBytes(StandardCharsets.UTF_8);
+        byte[] padded = Arrays.copyOf(own, Math.max(own.length, bytes));
+        Arrays.fill(padded, own.length, padded.length, PADDING);
+        return padded;
+    }
+
+    static String text(ByteBuf value) {
+        int length = value.bytesBefore(PADDING);
+        return value.toString(value.readerIndex(), length < 0 ? value.readableBytes() : length, StandardCharsets.UTF_8);
+    }
+
+    /// A client was given a batch. Only its checksum tells whether the padding is whole.
+    void wasRead(RecordBatch batch) {
+        if (!batch.isValidCrc()) {
+            throw new Violation("the batch at offset %s was read with a wrong checksum".formatted(batch.baseOffset()));
+        }
+        if (batch.sizeInBytes() > 256 * KIB) {
+            simulation.reached(Situation.LARGE_RECORD_READ);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.highwater.broker.simulation;
+
+import io.highwater.broker.simulation.Simulation.Danger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// What differs between the histories, besides chance.
+///
+/// @param directories        how many log directories each node has
+/// @param hasLargeRecords    whether there are bursts of full batches, and records of up to 300 KiB
+/// @param hasUnreliableReads whether reads fail now and then while coordinators load
+record Settings(
+        int nodes,
+        Danger danger,
+        int partitions,
+        long workMs,
+        long deliveryTimeoutMs,
+        int directories,
+        boolean hasLargeRecords,
+        boolean hasUnreliableReads,
+        Access access,
+        Map<String, String> properties) {
+    static final int VOTERS = 3;
+    private static final int REPLICAS = 3;
+
+    static Settings draw(SplittableRandom random) {
+        var properties = new HashMap<String, String>();
+        properties.put("offsets.topic.num.partitions", "2");
+        properties.put("transaction.state.log.num.partitions", "2");
+        properties.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200");
+        int nodes = switch (random.nextInt(8)) {
+            case 0, 1 -> 1;
+            case 2, 3 -> VOTERS + 1;
+            default -> VOTERS;
+        };
+        Danger danger = switch (random.nextInt(4)) {
+            case 0 -> Danger.PROCESSES;
+            case 1 -> nodes == 1 ? Danger.MACHINES : Danger.ONE_MACHINE;
+            default -> Danger.MACHINES;
+        };
+        properties.put("flush.mode", danger == Danger.MACHINES ? "group-commit" : "page-cache");
+        // So small that checkpoints are frequent, and some flushes find the journal full.
+        properties.put("highwater.journal.bytes", "32768");
+        if (nodes > 1) {
+            properties.put("min.insync.replicas", "2");
+            properties.put("highwater.cluster.id", "AAAAAAAAQACAAAAAAAAAAA");
+
+            properties.put(
+                    "metadata.log.max.record.bytes.between.snapshots", Integer.toString(random.nextInt(1_000, 40_000)));
+        }
+        properties.put("offsets.topic.replication.factor", Integer.toString(Math.min(REPLICAS, nodes)));
+        properties.put("log.roll.ms", Integer.toString(random.nextInt(50, 5_000)));
+        properties.put("log.index.interval.bytes", Integer.toString(random.nextInt(1, 2_000)));
+        properties.put("log.cleaner.threads", "0");
+        properties.put("group.min.session.timeout.ms", "100");
+        properties.put("highwater.http.port", "-1");
+        properties.put("auto.create.topics.enable", "false");
+        int partitions = random.nextInt(1, 4);
+        long workMs = random.nextLong(1_500, 6_000);
+        long deliveryTimeoutMs = random.nextLong(1_500, 20_000);
+        int directories = random.nextInt(3) == 0 ? random.nextInt(2, 4) : 1;
+        properties.put(
+                "log.dirs",
+                IntStream.rangeClosed(1, directories)
+                        .mapToObj(number -> "/data" + number)
+                        .collect(Collectors.joining(",")));
+        if (directories > 1 && random.nextBoolean()) {
+            properties.put("metadata.log.dir", "/metadata");
+        }
+        boolean hasLargeRecords = random.nextInt(4) == 0;
+        if (hasLargeRecords) {
+            properties.put("log.segment.bytes", "1048576");
+        }
+        if (random.nextBoolean()) {
+            properties.put("leader.imbalance.check.interval.seconds", "2");
+        }
+        Access access = switch (random.nextInt(6)) {
+            case 0 -> Access.BY_NAME;
+            case 1 -> Access.ALL_BUT_ONE;
+            default -> Access.OPEN;
+        };
+        properties.putAll(access.properties());
+        return new Settings(
+                nodes,
+                danger,
+                partitions,
+                workMs,
+                deliveryTimeoutMs,
+                directories,
+                hasLargeRecords,
+                random.nextInt(4) == 0,
+                access,
+                properties);
+    }
+
+    int replicas() {
+        return Math.min(REPLICAS, nodes);
+    }
+
+    /// The first three vote from the beginning; a later node asks them for the voters.
+    Map<String, String> propertiesOf(int id) {
+        var all = new HashMap<>(properties);
+        if (nodes > 1 && id <= VOTERS) {
+            all.put("controller.quorum.voters", voters("%1$s@node%1$s:%2$s"));
+        } else if (nodes > 1) {
+            all.put("controller.quorum.bootstrap.servers", voters("node%1$s:%2$s"));
+        }
+        return all;
+    }
+
+    private static String voters(String format) {
+        return IntStream.rangeClosed(1, VOTERS)
+                .mapToObj(id -> format.formatted(id, SimulatedNode.PORT))
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,19 @@
+package io.highwater.broker.simulation;
+
+/// What only some histories reach. A checker proves nothing about a situation that never arises.
+public enum Situation {
+    /// A client has read a record of more than 256 KiB.
+    LARGE_RECORD_READ,
+    /// A node was in service while one of its log directories had failed.
+    DIRECTORY_FAILED,
+    /// A replica was found in another log directory of its node than before.
+    REPLICA_CHANGED_DIRECTORY,
+    /// A read failed while a group coordinator loaded.
+    GROUP_LOG_UNREADABLE,
+    /// A read failed while a transaction coordinator loaded.
+    TRANSACTION_LOG_UNREADABLE,
+    /// The authorizer has refused a write.
+    WRITE_DENIED,
+    /// The authorizer has refused a read.
+    READ_DENIED
+}

@@ -1,0 +1,105 @@
+package io.highwater.broker.simulation;
+
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.message.FetchRequest;
+import io.highwater.broker.protocol.message.FetchResponse;
+import io.highwater.broker.protocol.message.ProduceRequest;
+import io.highwater.broker.protocol.message.ProduceResponse;
+import io.highwater.broker.protocol.record.Compression;
+import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.highwater.broker.protocol.wire.BufferRecords;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// A user without rights, who never reads or writes: not at a new leader, and not at a node that is just starting. A
+/// record that was refused and written all the same is found by the readers, who know no such value.
+final class Stranger {
+    static final String NAME = "stranger";
+
+    /// The last version that names a topic; the next one has its id.
+    private static final int BY_NAME = 12;
+
+    private static final long TIMEOUT_MS = 500;
+
+    private final List<TopicPartition> partitions;
+    private final Simulation simulation;
+    private final RandomGenerator random;
+    private final Client client;
+
+    /// Asks as a user with rights: the stranger is not told where the leaders are.
+    private final Topology topology;
+
+    Stranger(List<TopicPartition> partitions, Simulation simulation, RandomGenerator random) {
+        this.partitions = partitions;
+        this.simulation = simulation;
+        this.random = random;
+        this.client = new Client(NAME, simulation);
+        this.topology = new Topology(new Client("informer", simulation), simulation);
+    }
+
+    /// On a fiber, until the simulation ends.
+    void run() {
+        while (!simulation.isEnding()) {
+            simulation.fibers().sleepMs(random.nextInt(10, 100));
+            TopicPartition partition = partitions.get(random.nextInt(partitions.size()));
+            topology.forget(partition);
+            Topology.Leader leader = topology.leaderOf(partition);
+            int node = random.nextBoolean() ? leader.node() : simulation.anyNode();
+            int version = BY_NAME + random.nextInt(2);
+            try {
+                if (random.nextBoolean()) {
+                    write(node, version, partition, leader);
+                } else {
+                    read(node, version, partition, leader);
+                }
+            } catch (Client.NoAnswerException _) {
+                // That is a refusal as well.
+            }
+        }
+    }
+
+    private void write(int node, int version, TopicPartition partition, Topology.Leader leader) {
+        var records = new RecordBatchBuilder(Compression.NONE)
+                .append(simulation.wallClockMs(), null, Payloads.of(NAME, 0))
+                .build(ByteBufAllocator.DEFAULT);
+        var data = new ProduceRequest.PartitionProduceData()
+                .index(partition.partition())
+                .records(new BufferRecords(records));
+        var topic = new ProduceRequest.TopicProduceData().partitionData(List.of(data));
+        var request = new ProduceRequest()
+                .acks((short) 1)
+                .topicData(
+                        List.of(version == BY_NAME ? topic.name(partition.topic()) : topic.topicId(leader.topicId())));
+        client.ask(node, ApiKey.PRODUCE, version, request, ProduceResponse::read, TIMEOUT_MS).responses().stream()
+                .flatMap(answer -> answer.partitionResponses().stream())
+                .forEach(answer -> wasRefused(answer.errorCode(), Situation.WRITE_DENIED, node));
+    }
+
+    private void read(int node, int version, TopicPartition partition, Topology.Leader leader) {
+        var wanted = new FetchRequest.FetchPartition()
+                .partition(partition.partition())
+                .partitionMaxBytes(1_000);
+        var topic = new FetchRequest.FetchTopic().partitions(List.of(wanted));
+        var request = new FetchRequest()
+                // Now and then it passes for a follower.
+                .replicaId(random.nextInt(4) == 0 ? simulation.anyNode() : -1)
+                .sessionEpoch(-1)
+                .topics(List.of(version == BY_NAME ? topic.topic(partition.topic()) : topic.topicId(leader.topicId())));
+        client.ask(node, ApiKey.FETCH, version, request, FetchResponse::read, TIMEOUT_MS).responses().stream()
+                .flatMap(answer -> answer.partitions().stream())
+                .forEach(answer -> wasRefused(answer.errorCode(), Situation.READ_DENIED, node));
+    }
+
+    private void wasRefused(short code, Situation denial, int node) {
+        ErrorCode error = ErrorCode.of(code);
+        if (error == ErrorCode.NONE) {
+            throw new Violation("node %s has served a user without rights, instead of %s".formatted(node, denial));
+        }
+        if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+            simulation.reached(denial);
+        }
+    }
+}
