@@ -69,7 +69,13 @@ final class ServerConnection implements SimulatedNetwork.Listener {
             }
             return;
         }
-        exchange.reply = ByteBufUtil.getBytes(reply.gather());
+        ByteBuf whole = reply.gather();
+        if (whole.isReadable() && whole.getInt(0) > whole.readableBytes() - SIZE_BYTES) {
+            // The log was cut after it was read. On a socket, that ends the connection.
+            close();
+            return;
+        }
+        exchange.reply = ByteBufUtil.getBytes(whole);
         Exchange head = inOrder.peekFirst();
         while (head != null && head.reply != null) {
             inOrder.removeFirst();

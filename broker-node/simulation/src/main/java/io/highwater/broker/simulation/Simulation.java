@@ -135,8 +135,7 @@ public final class Simulation {
         try {
             nodes.forEach(SimulatedNode::start);
             fibers.start(clients, "history", () -> clients.run(null, this::live));
-            time.passUntilMs(
-                    settings.workMs() + PATIENCE_MS, () -> over || violation != null || time.count() > MOST_EVENTS);
+            passTime();
             if (!over) {
                 fail("the cluster did not come to rest although everything is mended", null);
                 nodes.forEach(node -> note("%s", node));
@@ -152,6 +151,16 @@ public final class Simulation {
                     Set.copyOf(reached));
         } finally {
             JournalLog.write(null);
+        }
+    }
+
+    private void passTime() {
+        try {
+            time.passUntilMs(
+                    settings.workMs() + PATIENCE_MS, () -> over || violation != null || time.count() > MOST_EVENTS);
+        } catch (RuntimeException e) {
+            // Such as an answer that cannot be parsed, which belongs to no process.
+            fail("the network failed", e);
         }
     }
 

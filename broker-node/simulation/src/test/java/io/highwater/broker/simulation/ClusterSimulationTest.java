@@ -29,7 +29,8 @@ class ClusterSimulationTest {
             Map.entry(195L, "a leader that had changed its log directory told its followers of no more records"),
             Map.entry(374L, "a directory that failed at the end of a move stayed in use"),
             Map.entry(469L, "a replica whose disk had failed was taken back into sync"),
-            Map.entry(550L, "a failed deletion after a move was thrown at the thread"));
+            Map.entry(550L, "a failed deletion after a move was thrown at the thread"),
+            Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"));
 
     private static final List<Simulation.Outcome> OUTCOMES = new ArrayList<>();
 
@@ -51,6 +52,9 @@ class ClusterSimulationTest {
 
     @Test
     void nothingThatClientsWereToldTurnsOutWrong() {
+        assertThat(OUTCOMES.size())
+                .as("histories that ran to their end")
+                .isEqualTo(seeds().distinct().count());
         assertThat(OUTCOMES.stream()
                         .filter(outcome -> outcome.violation() != null)
                         .limit(3)

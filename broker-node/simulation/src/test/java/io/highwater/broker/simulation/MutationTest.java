@@ -29,13 +29,13 @@ class MutationTest {
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
-                        0),
+                        88),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
                         "return SequenceCheck.DUPLICATE;",
                         "return SequenceCheck.OUT_OF_ORDER;",
-                        0),
+                        2),
                 new Mutation(
                         "PostgreSQL and others: an fsync that does not happen",
                         LOG + "FlushTask.java",
@@ -47,43 +47,43 @@ class MutationTest {
                         LOG + "journal/Replay.java",
                         "segment.write(entry.bytes(), entry.position());",
                         "",
-                        0),
+                        2),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/ImageFold.java",
                         "nextProducerId = block.nextProducerId();",
                         "{}",
-                        0),
+                        4),
                 new Mutation(
                         "KIP-101: a follower does not look for divergence",
                         CORE + "replication/PartitionFollower.java",
                         "log.nextOffset(), log.lastEpoch());",
                         "log.nextOffset(), -1);",
-                        0),
+                        20),
                 new Mutation(
                         "Jepsen on Redpanda: acknowledged by the leader alone",
                         CORE + "replication/PartitionLeader.java",
                         "slowest = Math.min(slowest, progress(replica).nextOffset());",
                         "",
-                        0),
+                        4),
                 new Mutation(
                         "KIP-320: another leader in the same epoch",
                         CORE + "controller/PartitionImage.java",
                         "sameLeader ? leaderEpoch : leaderEpoch + 1,",
                         "leaderEpoch,",
-                        0),
+                        4),
                 new Mutation(
                         "a coordinator answers before it has read what groups committed",
                         RUNTIME + "coordinator/LogReplay.java",
                         "partition.logStartOffset()",
                         "partition.nextOffset()",
-                        0),
+                        2),
                 new Mutation(
                         "Redpanda 3003: success is reported after another leader took over",
                         RUNTIME + "partition/Partition.java",
                         "end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "
                                 + "\"another node leads the partition now\"));",
-                        "end(before, AppendOutcome.written(0, -1, 0));",
+                        "end(before, AppendOutcome.written(0, -1, 6));",
                         0),
                 new Mutation(
                         "KAFKA-14704: the high watermark comes from an answer that says where logs diverge",
@@ -95,7 +95,7 @@ class MutationTest {
                             yield truncate(truncation);
                         }\
                         """,
-                        0),
+                        20),
                 new Mutation(
                         "KIP-101: a new follower cuts its log off at its high watermark",
                         RUNTIME + "partition/Partition.java",
@@ -105,13 +105,13 @@ class MutationTest {
                         deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
                         change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
                         """,
-                        0),
+                        30),
                 new Mutation(
                         "a coordinator gives up when a read fails once",
                         RUNTIME + "coordinator/LogReplay.java",
                         "partition.shard().schedule(backoffMs,",
                         "partition.shard().schedule(Integer.MAX_VALUE,",
-                        0),
+                        60),
                 new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",
@@ -123,7 +123,7 @@ class MutationTest {
                         CORE + "raft/Leadership.java",
                         "return falling.get(voters.majority() - 1);",
                         "return falling.getFirst();",
-                        0));
+                        6));
     }
 
     static Stream<Mutation> mutationsOfTransactions() {
@@ -133,7 +133,7 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
                         "shard.run(",
-                        1),
+                        23),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
@@ -174,13 +174,13 @@ class MutationTest {
                         RUNTIME + "partition/FlushGroup.java",
                         "alarm.ringBy(Math.min(latestMs, linger.untilMs()));",
                         ALARM,
-                        0),
+                        28),
                 new Mutation(
                         "an answer to a follower lingers",
                         SERVER + "api/fetch/ReplicaSession.java",
                         "alarm.ringBy(linger.untilMs());",
                         ALARM,
-                        0));
+                        6));
     }
 
     static LongStream seeds() {
@@ -202,7 +202,7 @@ class MutationTest {
     }
 
     private static void isFound(Mutation mutation) {
-        int seeds = mutation.seedsUntilFound(Integer.getInteger("most", MOST_SEEDS));
+        int seeds = mutation.seedsUntilFound(MOST_SEEDS);
 
         assertThat(seeds).as(mutation.lesson()).isPositive();
         if (seeds > 1) {
