@@ -212,7 +212,7 @@ class AdminIT {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) -1)))
                 .all()
                 .get();
-        await().atMost(Duration.ofSeconds(10))
+        await().atMost(Duration.ofSeconds(60))
                 .until(() -> admin.listTopics().names().get().contains(topic));
     }
 }

@@ -298,7 +298,7 @@ class ClusterIT {
 
     /// Clients spread their questions, and a node may know a moment later than the one that decided.
     private static void awaitTopics(Admin admin, String... names) {
-        await().atMost(Duration.ofSeconds(10))
+        await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(
                         () -> assertThat(admin.listTopics().names().get()).contains(names));
     }

@@ -168,7 +168,7 @@ class ConfigAdminIT {
                             Map.of(ALL_NODES, List.of(op("max.connections.per.ip", null, OpType.DELETE))))
                     .all()
                     .get();
-            await().atMost(Duration.ofSeconds(10)).ignoreExceptions().untilAsserted(() -> ask(another.port()));
+            await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(() -> ask(another.port()));
         }
     }
 

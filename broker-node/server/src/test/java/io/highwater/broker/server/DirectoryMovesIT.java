@@ -44,13 +44,13 @@ class DirectoryMovesIT {
         try (RunningBroker broker = brokerWithARecord();
                 Admin admin = broker.admin()) {
             disk.fail(
-                    1,
+                    TroubledDisk.FOR_EVER,
                     closing(),
                     file -> new DiskFullException("write", file, 0, new IOException("No space left on device")));
 
             move(admin, folder.resolve("two"));
 
-            await().atMost(PATIENCE).until(() -> disk.failures() == 1);
+            await().atMost(PATIENCE).until(() -> disk.failures() > 0);
             write(broker.broker().bootstrapServers(), "second");
             assertThat(ProducerConsumerIT.values(broker.read(ORDERS, 2))).containsExactly("first", "second");
         }

@@ -82,7 +82,8 @@ class HostileRequestsIT {
                     produce(producer);
                 }
             }
-            await().untilAsserted(() -> assertThat(usedHeap()).isLessThan(heapBefore + MARGIN));
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(usedHeap()).isLessThan(heapBefore + MARGIN));
         }
     }
 

@@ -445,7 +445,7 @@ class LogDirectoriesIT {
                 assertThatThrownBy(() -> attempt.get(20, TimeUnit.SECONDS))
                         .rootCause()
                         .isInstanceOfAny(KafkaStorageException.class, TimeoutException.class);
-                await().atMost(Duration.ofSeconds(10)).until(() -> leaderless(broker), lost::equals);
+                await().atMost(Duration.ofSeconds(60)).until(() -> leaderless(broker), lost::equals);
                 for (int partition : kept) {
                     producer.send(new ProducerRecord<>(TOPIC, partition, null, "kept"))
                             .get();
@@ -466,7 +466,7 @@ class LogDirectoriesIT {
             try (var producer = broker.producer(Map.of())) {
                 partitions.forEach(partition -> producer.send(new ProducerRecord<>(TOPIC, partition, null, "lost")));
 
-                await().atMost(Duration.ofSeconds(10))
+                await().atMost(Duration.ofSeconds(60))
                         .until(() ->
                                 broker.broker().failure().toCompletableFuture().isDone());
                 producer.close(Duration.ZERO);

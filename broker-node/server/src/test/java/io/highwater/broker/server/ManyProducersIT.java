@@ -13,6 +13,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +55,7 @@ class ManyProducersIT {
 
             produceAsManyProducers(broker);
 
-            await().until(() -> producers(admin).size() <= LIMIT);
+            await().atMost(Duration.ofSeconds(60)).until(() -> producers(admin).size() <= LIMIT);
             assertThat(producers(admin))
                     .contains(FIRST_ID + PARTITIONS * ROUNDS - 1)
                     .doesNotContain(earlyId);

@@ -47,8 +47,8 @@ class FailOverIT {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster =
-                HighwaterCluster.start(Path.of(System.getProperty("broker.jar")).toRealPath(), directory);
+        cluster = HighwaterCluster.start(
+                Path.of(System.getProperty("broker.jar")).toRealPath(), directory, "offsets.topic.num.partitions=3");
     }
 
     @AfterAll

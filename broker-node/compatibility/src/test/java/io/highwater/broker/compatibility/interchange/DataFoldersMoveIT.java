@@ -54,6 +54,11 @@ class DataFoldersMoveIT {
                 .withNodes(NODES)
                 .withProperty("offsets.topic.num.partitions", "1")
                 .withProperty("transaction.state.log.num.partitions", "1")
-                .withProperty("group.initial.rebalance.delay.ms", "0");
+                .withProperty("group.initial.rebalance.delay.ms", "0")
+                // Nodes that stop together have no controller to leave: the next program waits for their sessions to
+                // end.
+                .withProperty("controlled.shutdown.enable", "false")
+                .withProperty("broker.heartbeat.interval.ms", "250")
+                .withProperty("broker.session.timeout.ms", "3000");
     }
 }

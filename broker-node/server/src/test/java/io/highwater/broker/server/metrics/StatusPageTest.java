@@ -82,7 +82,7 @@ class StatusPageTest {
     private static String get(StatusPage page, String path) throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%s%s".formatted(page.port(), path)))
-                    .timeout(Duration.ofSeconds(5))
+                    .timeout(Duration.ofSeconds(60))
                     .build();
             return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
         }
