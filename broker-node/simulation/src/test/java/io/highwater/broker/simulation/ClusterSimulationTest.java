@@ -30,7 +30,14 @@ class ClusterSimulationTest {
             Map.entry(374L, "a directory that failed at the end of a move stayed in use"),
             Map.entry(469L, "a replica whose disk had failed was taken back into sync"),
             Map.entry(550L, "a failed deletion after a move was thrown at the thread"),
-            Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"));
+            Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"),
+            Map.entry(1_798_309_858_532L, "a directory that failed to close kept its lock, and those of the others"),
+            Map.entry(
+                    1_798_309_859_027L,
+                    "a replica was created again while its old directory had failed: no next start"),
+            Map.entry(
+                    1_798_309_859_347L,
+                    "a follower that had opened its log on a full disk waited for a flush for ever"));
 
     private static final List<Simulation.Outcome> OUTCOMES = new ArrayList<>();
 

@@ -405,13 +405,16 @@ public final class LogDirectory implements AutoCloseable {
         return disk;
     }
 
-    /// Releases the lock.
+    /// Releases the lock, even if the disk fails.
     @Override
     public void close() {
-        journal.close();
-        if (isFirst && !begun) {
-            disk.delete(path.resolve(LOCK));
+        try {
+            journal.close();
+            if (isFirst && !begun) {
+                disk.delete(path.resolve(LOCK));
+            }
+        } finally {
+            lock.close();
         }
-        lock.close();
     }
 }

@@ -48,6 +48,13 @@ final class GroupCommit implements FlushGroup.Member {
         }
     }
 
+    /// Flushes what is left. Even a log that was just opened has some, if its disk was full.
+    void catchUp() {
+        if (log.durableOffset() < log.nextOffset()) {
+            plan();
+        }
+    }
+
     private void plan() {
         if (isPlanned || flushing) {
             return;
@@ -102,9 +109,7 @@ final class GroupCommit implements FlushGroup.Member {
             if (error == null) {
                 log.flushed(task);
                 partition.durable();
-                if (log.durableOffset() < log.nextOffset()) {
-                    plan();
-                }
+                catchUp();
             } else if (error instanceof DiskFullException full) {
                 // Records are in their file, but their metadata is not: no producer is told that they are safe.
                 log.notFlushed(task);

@@ -289,6 +289,7 @@ public final class Partition {
         wakeParked();
         watches.forEach(ReplicaWatch::urgent);
         watches.clear();
+        commit.catchUp();
     }
 
     private static void end(Role role, AppendOutcome answer) {

@@ -6,6 +6,7 @@ import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -195,6 +196,12 @@ public final class LogDirectories implements AutoCloseable {
         return ended.minimalCompletionStage();
     }
 
+    /// Whether a failed directory is known to have a log of this name that counts as the newest of its name.
+    boolean hasFailedSuccessor(TopicPartition partition) {
+        return opened.values().stream()
+                .anyMatch(directory -> isFailed(directory.path()) && directory.isSuccessor(partition));
+    }
+
     boolean isFailed(Path path) {
         return failed.containsKey(path);
     }
@@ -327,6 +334,15 @@ public final class LogDirectories implements AutoCloseable {
 
     @Override
     public void close() {
-        opened.values().forEach(LogDirectory::close);
+        for (LogDirectory directory : opened.values()) {
+            try {
+                directory.close();
+            } catch (DirectoryFaultException e) {
+                LOG.atWarn()
+                        .addKeyValue("directory", directory.path())
+                        .addKeyValue("error", e.getMessage())
+                        .log("a log directory did not close well");
+            }
+        }
     }
 }

@@ -217,7 +217,7 @@ public final class Storage implements AutoCloseable {
             }
             Optional<LogDirectory> known = placements.of(partition).map(Placements.Placement::directory);
             boolean isLost = known.isEmpty()
-                    ? !isNew && !directories.failed().isEmpty()
+                    ? !directories.failed().isEmpty() && (!isNew || directories.hasFailedSuccessor(partition))
                     : directories.isFailed(known.get().path());
             if (isLost) {
                 throw new DirectoryOfflineException(
@@ -239,7 +239,10 @@ public final class Storage implements AutoCloseable {
                     .log("begins empty, because no folder was found for it; if it had one, that was deleted or its"
                             + " disk replaced");
         }
-        Path path = directory.create(partition, topicId);
+        // A failed directory may still have an earlier log of this name: the next start must know which one counts.
+        Path path = directories.failed().isEmpty()
+                ? directory.create(partition, topicId)
+                : directory.adopt(partition, directory.createCopy(partition, topicId, random));
         placements.renamed(directory);
         return new Folder(directory, path, LogState.NEW, 0);
     }

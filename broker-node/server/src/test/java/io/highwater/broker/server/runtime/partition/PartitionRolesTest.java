@@ -6,6 +6,7 @@ import io.highwater.broker.core.replication.FollowerFetch;
 import io.highwater.broker.core.replication.LeaderAnswer;
 import io.highwater.broker.core.replication.PartitionState;
 import io.highwater.broker.core.replication.ReplicationEvent;
+import io.highwater.broker.log.AppendOrigin;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.LogState;
 import io.highwater.broker.log.PartitionLog;
@@ -154,6 +155,20 @@ class PartitionRolesTest {
 
         assertThat(partition.nextOffset()).isZero();
         assertThat(cuts).hasValue(1);
+    }
+
+    /// After a start on a full disk. No append would follow, because a follower fetches only when its log is safe.
+    @Test
+    void aRoleBeginsByFlushingWhatIsNotDurable(@TempDir Path another) {
+        Partition opened = StoredPartition.open(new SystemDisk(), another, shard);
+        opened.log().append(batch(0, 0), 0, AppendOrigin.INTERNAL, 0);
+        assertThat(opened.log().durableOffset()).isEqualTo(3);
+
+        opened.follow(2, 5);
+        shard.runAll();
+
+        assertThat(opened.log().durableOffset()).isEqualTo(4);
+        opened.log().abandon();
     }
 
     @Test

@@ -20,7 +20,8 @@ import java.util.Map;
 /// A partition as a start finds it: three segments with one record each, of which none has been read yet.
 public final class StoredPartition {
     private static final TopicPartition ID = new TopicPartition("stored", 0);
-    private static final LogConfig CONFIG = LogConfig.of(Map.of("internal.segment.bytes", "100"));
+    private static final LogConfig CONFIG =
+            LogConfig.of(Map.of("internal.segment.bytes", "100", "flush.mode", "group-commit"));
 
     private StoredPartition() {}
 

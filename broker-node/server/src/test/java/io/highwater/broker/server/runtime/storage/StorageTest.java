@@ -1,0 +1,95 @@
+package io.highwater.broker.server.runtime.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.broker.log.LogConfig;
+import io.highwater.broker.log.journal.JournalSettings;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.ForwardingDisk;
+import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.server.TroubledDisk;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The start after one of three log directories has failed.
+class StorageTest {
+    private static final TopicPartition ID = new TopicPartition("orders", 0);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aPartitionThatWasCreatedAgainElsewhereReplacesTheOneInTheFailedDirectory() {
+        try (Storage storage = open(new SystemDisk())) {
+            create(storage, 1);
+            lose(storage);
+            create(storage, 2);
+        }
+
+        try (Storage storage = open(new SystemDisk())) {
+            assertThat(storage.pathOf(ID)).contains(folder.resolve("two"));
+            assertThat(folder.resolve("one").resolve(ID.toString())).doesNotExist();
+        }
+    }
+
+    @Test
+    void aPartitionIsNotCreatedWhereTheNextStartCouldNotTellWhichOneCounts() {
+        try (Storage storage = open(new SystemDisk())) {
+            create(storage, 1);
+            lose(storage);
+            create(storage, 2);
+            lose(storage);
+
+            assertThatThrownBy(() -> create(storage, 3)).isInstanceOf(DirectoryOfflineException.class);
+        }
+    }
+
+    @Test
+    void aDirectoryThatFailsToCloseLeavesNoLock() {
+        open(new ForwardingDisk(new SystemDisk()) {
+                    @Override
+                    public void delete(Path path) {
+                        if (path.endsWith("one/.lock")) {
+                            throw TroubledDisk.ioError(path);
+                        }
+                        super.delete(path);
+                    }
+                })
+                .close();
+
+        try (Storage storage = open(new SystemDisk())) {
+            assertThat(storage.directories().failed()).isEmpty();
+        }
+    }
+
+    private Storage open(Disk disk) {
+        List<Path> directories = List.of(folder.resolve("one"), folder.resolve("two"), folder.resolve("three"));
+        return Storage.open(
+                disk,
+                JournalSettings.OFF,
+                directories,
+                folder.resolve("metadata"),
+                1,
+                "",
+                () -> "cluster",
+                new SecureRandom());
+    }
+
+    private static void create(Storage storage, long topicId) {
+        storage.openLog(ID, new Uuid(7, topicId), LogConfig.defaults(), 0, true)
+                .log()
+                .close();
+    }
+
+    /// Its directory fails, and then its topic is deleted.
+    private void lose(Storage storage) {
+        storage.fail(ID, TroubledDisk.ioError(folder));
+        storage.delete(ID).run();
+    }
+}
