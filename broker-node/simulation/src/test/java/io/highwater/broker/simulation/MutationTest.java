@@ -83,8 +83,8 @@ class MutationTest {
                         RUNTIME + "partition/Partition.java",
                         "end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "
                                 + "\"another node leads the partition now\"));",
-                        "end(before, AppendOutcome.written(0, -1, 6));",
-                        0),
+                        "end(before, AppendOutcome.written(0, -1, 0));",
+                        6),
                 new Mutation(
                         "KAFKA-14704: the high watermark comes from an answer that says where logs diverge",
                         RUNTIME + "partition/Following.java",
