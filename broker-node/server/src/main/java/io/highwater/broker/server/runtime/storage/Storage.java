@@ -217,7 +217,7 @@ public final class Storage implements AutoCloseable {
             }
             Optional<LogDirectory> known = placements.of(partition).map(Placements.Placement::directory);
             boolean isLost = known.isEmpty()
-                    ? !isNew && !directories.failed().isEmpty()
+                    ? !directories.failed().isEmpty() && (!isNew || directories.hasFailedSuccessor(partition))
                     : directories.isFailed(known.get().path());
             if (isLost) {
                 throw new DirectoryOfflineException(
@@ -239,7 +239,10 @@ public final class Storage implements AutoCloseable {
                     .log("begins empty, because no folder was found for it; if it had one, that was deleted or its"
                             + " disk replaced");
         }
-        Path path = directory.create(partition, topicId);
+        // A failed directory may still have an earlier log of this name: the next start must know which one counts.
+        Path path = directories.failed().isEmpty()
+                ? directory.create(partition, topicId)
+                : directory.adopt(partition, directory.createCopy(partition, topicId, random));
         placements.renamed(directory);
         return new Folder(directory, path, LogState.NEW, 0);
     }
@@ -264,6 +267,13 @@ public final class Storage implements AutoCloseable {
         found.put(log.partition(), Copies.hosted(topicId, log, log.directory(), highWatermark));
     }
 
+    /// The log of a partition was given up without a fault of its disk, and will be opened again.
+    public void abandoned(Uuid topicId, PartitionLog log, long highWatermark) {
+        var state = new LogState(log.logStartOffset(), log.recoveryPoint(), false);
+        found.put(
+                log.partition(), new HostedPartition(log.partition(), log.directory(), topicId, state, highWatermark));
+    }
+
     // --- what must go
 
     /// Takes the folder of a partition out; its log has been given up.
@@ -286,7 +296,7 @@ public final class Storage implements AutoCloseable {
     /// @param isWanted whether a partition of this name belongs to a topic
     public void setStraysAside(Predicate<TopicPartition> isWanted) {
         synchronized (placements) {
-            for (TopicPartition partition : Set.copyOf(found.keySet())) {
+            for (TopicPartition partition : List.copyOf(found.keySet())) {
                 if (!isWanted.test(partition)) {
                     try {
                         setAside(partition, "it belongs to no topic");
