@@ -185,6 +185,14 @@ groups:
           summary: "{{ $value }} partitions are offline because their disk failed"
           look: "docker compose logs {{ $labels.service }}"
 
+      - alert: BrokerPartsStalled
+        expr: highwater_stalled_parts > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} coordinators or replicas of {{ $labels.service }} could not load or go on"
+          look: "docs/operations.md, A broker is away"
+
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (le) (rate(highwater_log_flush_seconds_bucket[5m]))) > 0.5
         for: 2m

@@ -26,12 +26,16 @@ public final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final long PATIENCE_MS = 8_000;
 
+    /// A process that starts on a busy machine misses its time limit now and then, through no fault of the cluster.
+    private static final int TIMEOUTS_OF_A_START = 2;
+
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("supervisor").factory());
     private final InsightsSettings settings;
     private volatile View view = View.STARTING;
     private volatile @Nullable StateFolder folder;
     private volatile @Nullable Generations generations;
+    private int timeouts;
 
     Supervisor(InsightsSettings settings) {
         this.settings = settings;
@@ -92,7 +96,10 @@ public final class Supervisor implements AutoCloseable {
             view = view.with("Kafka Streams cannot start with the state in %s: %s"
                     .formatted(settings.insights().stateDirectory(), e));
         } catch (ExecutionException | RuntimeException e) {
-            view = view.with(settings.explain(e));
+            boolean isSlowStart = view.equals(View.STARTING)
+                    && e.getCause() instanceof org.apache.kafka.common.errors.TimeoutException
+                    && ++timeouts <= TIMEOUTS_OF_A_START;
+            view = isSlowStart ? view : view.with(settings.explain(e));
         }
         if (!view.summary().equals(before)) {
             (view.trouble().isEmpty() ? LOG.atInfo() : LOG.atWarn()).log(view.summary());

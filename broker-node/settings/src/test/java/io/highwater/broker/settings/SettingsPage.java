@@ -37,7 +37,7 @@ final class SettingsPage {
         Values can stand elsewhere: `${env:…}`, `${file:…}` and `${dir:…}` work as in Apache Kafka, with
         `config.providers`.
 
-        This page is generated. After a change of the table, write it anew with `mvn -Pquick -pl broker-node/settings test
+        This page is generated. After a change of the table, write it anew with `mvn -Pquick -pl broker-node/settings -am test
         -Dtest=SettingsPageTest -Dsettings.page=write`.
         """;
 

@@ -4,6 +4,7 @@ import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -15,8 +16,12 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 final class PatientMigration implements FlywayMigrationStrategy {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /// On a busy machine a process that starts needs longer for its first connection than a request may wait.
+    private static final int TIMEOUTS_OF_A_START = 3;
+
     private final DataSource database;
     private final OutageLog outages;
+    private int timeouts;
 
     PatientMigration(DataSource database, String url) {
         this.database = database;
@@ -78,7 +83,11 @@ final class PatientMigration implements FlywayMigrationStrategy {
         try (var _ = database.getConnection()) {
             return true;
         } catch (SQLException e) {
-            outages.down(String.valueOf(e.getMessage()));
+            // The pool gives a cause as soon as an attempt to connect has failed.
+            boolean isSlow = e instanceof SQLTransientConnectionException && e.getCause() == null;
+            if (!isSlow || ++timeouts > TIMEOUTS_OF_A_START) {
+                outages.down(String.valueOf(e.getMessage()));
+            }
             return false;
         }
     }

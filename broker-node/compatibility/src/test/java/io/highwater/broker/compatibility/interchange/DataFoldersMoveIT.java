@@ -32,7 +32,7 @@ class DataFoldersMoveIT {
 
     /// Starts Apache Kafka six times, which takes the processors half a minute.
     @Test
-    @EnabledIfSystemProperty(named = "folders.all", matches = "true")
+    @EnabledIfSystemProperty(named = "folders.all", matches = "true", disabledReason = "needs -Plong")
     void aClusterOfApacheKafkaComesHereAndGoesBack() throws Exception {
         try (var cluster = new MovingCluster(ApacheKafka.prepare(settings()))) {
             var content = new ClusterContent(cluster.bootstrapServers());

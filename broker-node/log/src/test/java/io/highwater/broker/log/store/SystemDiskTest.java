@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 class SystemDiskTest {
     /// The JDK reports a full disk in words only, and they are the C library's.
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void whatTheOperatingSystemSaysOfAFullDiskIsUnderstood() {
         // The device that answers every write with ENOSPC.
         try (LogFile file = new SystemDisk().open(Path.of("/dev/full"))) {
