@@ -7,6 +7,7 @@ import io.highwater.contracts.orders.OrderConfirmed;
 import io.highwater.contracts.orders.OrderPlaced;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.notification.channel.Channel;
+import io.highwater.testing.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -15,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -192,7 +192,7 @@ class ChoicesIT {
     /// More than there are connections to the database: none may need a second one to be answered.
     @Test
     void manyChangesAtOnceAllSucceed() throws Exception {
-        try (var users = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var users = TestDatabase.rivals()) {
             var answers = users.invokeAll(IntStream.range(0, 40)
                     .<Callable<Integer>>mapToObj(i -> () -> processes
                             .put("/users/%s-%s/preferences".formatted(user, i), "{%s}".formatted(contacts))

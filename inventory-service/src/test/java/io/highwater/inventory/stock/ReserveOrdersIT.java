@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -218,7 +217,7 @@ class ReserveOrdersIT {
     void theLastPieceGoesToOneOfManyWhoWantIt() throws Exception {
         countStock.handle(sku, 1);
 
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var threads = TestDatabase.rivals()) {
             List<Callable<String>> wishes = IntStream.range(0, 12)
                     .mapToObj(_ -> (Callable<String>) () -> {
                         var rival = UUID.randomUUID();
@@ -240,7 +239,7 @@ class ReserveOrdersIT {
         countStock.handle(sku, 1000);
         countStock.handle(other, 1000);
 
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var threads = TestDatabase.rivals()) {
             List<Callable<String>> wishes = IntStream.range(0, 40)
                     .mapToObj(i -> (Callable<String>) () -> {
                         var rival = UUID.randomUUID();

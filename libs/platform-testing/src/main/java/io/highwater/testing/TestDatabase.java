@@ -8,10 +8,13 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// One PostgreSQL per JVM on a free port, with the platform's databases and roles, logical decoding on. Started
 /// by the first use; ends with the JVM.
 public final class TestDatabase {
+    private static final int CONNECTIONS_OF_A_SERVICE = 8;
     private static final TestServer SERVER = start();
 
     private TestDatabase() {}
@@ -33,6 +36,12 @@ public final class TestDatabase {
     public static void useForServices() {
         System.setProperty("highwater.postgres.host", host());
         System.setProperty("highwater.postgres.port", String.valueOf(port()));
+    }
+
+    /// Threads for transactions that race each other: as many as a service has connections. More would queue for the
+    /// pool, and on a busy machine for longer than it lets them.
+    public static ExecutorService rivals() {
+        return Executors.newFixedThreadPool(CONNECTIONS_OF_A_SERVICE);
     }
 
     private static TestServer start() {

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -205,7 +204,7 @@ class PayOrdersIT {
 
     @Test
     void ordersAtTheSameTimeDoNotExceedTheCredit() throws Exception {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var threads = TestDatabase.rivals()) {
             List<Callable<Void>> purchases = IntStream.range(0, 12)
                     .mapToObj(_ -> (Callable<Void>) () -> {
                         orders.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 300);
