@@ -389,7 +389,7 @@ public final class ControllerHost implements QuorumListener {
                 snapshots.applied(next);
                 advance();
             } catch (RuntimeException e) {
-                // This runs in a callback, where nobody would hear of it, and the metadata would stay as it is.
+                // In this callback the exception would be lost, and the metadata would stay as it is.
                 quorum.fail(e);
             }
             if (isStopping && !publisher.isBusy()) {
