@@ -9,8 +9,7 @@ final class HealthTimeout {
             names = "--health-timeout",
             paramLabel = "SECONDS",
             converter = WholeNumber.Seconds.class,
-            description =
-                    "How long to wait while the start makes no progress; 240 by default. 'up' stops no part then.")
+            description = "How long to wait for a start without progress, or for a broker alone; 240 by default.")
     private int seconds = 240;
 
     Duration duration() {
