@@ -1,10 +1,13 @@
 package io.highwater.broker.log;
 
 import io.highwater.broker.log.segment.DamagedRange;
+import io.highwater.broker.log.segment.Segment;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// Finds damage in the sealed segments of one log. Each segment is read by a [ScrubTask] on another thread.
+/// Finds damage in the segments of one log and in their indexes. Each is read by a [ScrubTask] on another thread.
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogScrubber {
@@ -22,22 +25,67 @@ public final class LogScrubber {
             var segment = segments.get(i);
             var end = segments.get(i + 1).baseOffset();
             if (segment.baseOffset() >= fromOffset && end <= log.durability().recoveryPoint()) {
-                return Optional.of(
-                        new ScrubTask(segment.batches().retain(), segment.baseOffset(), end, segment.size()));
+                return Optional.of(task(segment, end, false));
             }
         }
         return Optional.empty();
     }
 
-    /// Takes note of what a scrub found: damaged batches are not served any more.
+    /// As [#prepare], for what the active segment holds now. A quiet log may not seal it for days.
+    public Optional<ScrubTask> prepareActive(long fromOffset) {
+        var active = log.segments().active();
+        return active.baseOffset() >= fromOffset && active.size() > 0
+                ? Optional.of(task(active, log.nextOffset(), true))
+                : Optional.empty();
+    }
+
+    private ScrubTask task(Segment segment, long end, boolean isActive) {
+        var paths = segment.indexPaths();
+        var aborted = List.copyOf(segment.transactionIndex().entries());
+        var disk = log.disk();
+        Function<Path, byte[]> content = path -> disk.exists(path) ? disk.readAll(path) : new byte[0];
+        return new ScrubTask(
+                segment.batches().retain(),
+                new ScrubTask.Subject(segment, segment.size(), end, isActive, log.cuts()),
+                () -> new IndexCheck(segment.baseOffset(), content.apply(paths.getFirst()), content.apply(paths.getLast()), aborted));
+    }
+
+    /// Takes note of what a scrub found: damaged batches of a sealed segment are not served any more, and a wrong offset
+    /// index or time index is built anew. All else is reported to the disk.
     ///
-    /// @return the damage that was not known before
+    /// @return the damaged batches that were not known before
     public List<DamagedRange> scrubbed(ScrubTask task) {
-        var segments = log.segments();
-        var segment = segments.get(segments.floor(task.baseOffset()));
-        return segment.baseOffset() == task.baseOffset()
-                ? segment.batches().markDamaged(task.file(), task.damage())
-                : List.of();
+        var segment = log.segments().get(log.segments().floor(task.baseOffset()));
+        var subject = task.subject();
+        if (!segment.equals(subject.segment()) || subject.cuts() != log.cuts()) {
+            return List.of();
+        }
+        if (task.damage().isEmpty()) {
+            task.indexes().ifPresent(indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
+        } else if (subject.isActive()) {
+            var first = task.damage().getFirst();
+            log.disk()
+                    .reportDamage(
+                            segment.batches().path(),
+                            "at position %s: %s. It is repaired from another replica once the segment is sealed"
+                                    .formatted(first.position(), first.reason()));
+            return List.of();
+        }
+        return segment.batches().markDamaged(task.file(), task.damage());
+    }
+
+    private void judge(Segment segment, IndexCheck indexes, boolean hasGrown) {
+        if (!indexes.findsOffsets(hasGrown)) {
+            log.disk().reportDamage(segment.batches().path(), "its offset index or time index does not fit it; both are built anew");
+            segment.repairIndexes();
+        }
+        if (!indexes.findsAborts()) {
+            log.disk()
+                    .reportDamage(
+                            segment.transactionIndex().file(),
+                            "it does not fit its segment, so consumers with read_committed may get aborted records or miss"
+                                    + " others. Take the partition from another replica");
+        }
     }
 
     /// Whether damage was found that is not repaired yet.

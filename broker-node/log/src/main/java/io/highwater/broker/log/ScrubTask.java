@@ -2,13 +2,19 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.BatchScanner.Step;
+import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.DamagedRange;
+import io.highwater.broker.log.segment.Segment;
 import io.highwater.broker.log.segment.SegmentFile;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a sealed segment again and checks that every batch is still what was written. Prepared on the owner's
+/// Reads a segment again and checks that every batch and index entry is what was written. Prepared on the owner's
 /// thread, run piece by piece on any other, then handed back by [LogScrubber#scrubbed].
 ///
 /// Gives the file back with [#close]. Thread-safety: none; one thread at a time.
@@ -23,11 +29,26 @@ public final class ScrubTask implements AutoCloseable {
     /// The batch before, if offsets are missing before it.
     private @Nullable DamagedRange behindGap;
 
-    ScrubTask(SegmentFile file, long baseOffset, long nextBaseOffset, int size) {
+    private final Subject subject;
+    private final Supplier<IndexCheck> indexFiles;
+
+    /// Null before the first step, and when the files went away with their segment.
+    private @Nullable IndexCheck indexes;
+
+    /// The segment as it was when the task was prepared. Only the log's owner may look into it.
+    ///
+    /// @param nextOffset one past its last record
+    /// @param cuts       see [SegmentedLog#cuts]
+    record Subject(Segment segment, int size, long nextOffset, boolean isActive, long cuts) {}
+
+    /// @param indexFiles reads them; blocking
+    ScrubTask(SegmentFile file, Subject subject, Supplier<IndexCheck> indexFiles) {
         this.file = file;
-        this.baseOffset = baseOffset;
-        this.nextBaseOffset = nextBaseOffset;
-        this.size = size;
+        this.subject = subject;
+        this.indexFiles = indexFiles;
+        this.baseOffset = subject.segment().baseOffset();
+        this.nextBaseOffset = subject.nextOffset();
+        this.size = subject.size();
         this.expectedOffset = baseOffset;
     }
 
@@ -36,6 +57,9 @@ public final class ScrubTask implements AutoCloseable {
     /// @return how many bytes were checked; 0 at the end
     public int step(int maxBytes) {
         var from = position;
+ if (from == 0) {
+ indexes = readIndexes();
+ }
         try (var scanner = new BatchScanner(file.file(), position, size, BatchScanner.LONG_WALK)) {
             while (position - from < maxBytes) {
                 var step = scanner.advance();
@@ -50,10 +74,19 @@ public final class ScrubTask implements AutoCloseable {
                     break;
                 }
                 check(scanner);
-                position = scanner.nextPosition();
-            }
+                position = scanner.nextPosition(); } } catch (CorruptBatchException e) {
+            damage.add(new DamagedRange(position, size, expectedOffset, String.valueOf(e.getMessage())));
+            position = size;
         }
-        return position - from;
+        return position - from; }
+
+    private @Nullable IndexCheck readIndexes() {
+        try {
+            return indexFiles.get();
+        } catch (DirectoryFaultException _) {
+            // Retention or compaction may have taken them just now. A failing disk shows in the batches.
+            return null;
+        }
     }
 
     /// The checksum does not cover the offset, so it is compared with those of the neighbours. Where offsets
@@ -79,6 +112,22 @@ public final class ScrubTask implements AutoCloseable {
                     scanner, "offset %s, expected %s".formatted(scanner.batch().baseOffset(), expectedOffset));
         }
         expectedOffset = scanner.batch().nextOffset();
+        if (indexes != null) {
+            checkIndexes(indexes, scanner);
+        }
+    }
+
+    private static void checkIndexes(IndexCheck check, BatchScanner scanner) {
+        if (!scanner.batch().isControl()) {
+            check.next(scanner.batch(), scanner.position());
+            return;
+        }
+        var whole = scanner.readBatch();
+        try {
+            check.next(new RecordBatch(whole, 0), scanner.position());
+        } finally {
+            whole.release();
+        }
     }
 
     private void note(BatchScanner scanner, String reason) {
@@ -94,7 +143,15 @@ public final class ScrubTask implements AutoCloseable {
         return baseOffset;
     }
 
-    SegmentFile file() {
+    Subject subject() {
+ return subject;
+ }
+
+ Optional<IndexCheck> indexes() {
+ return Optional.ofNullable(indexes);
+ }
+
+ SegmentFile file() {
         return file;
     }
 

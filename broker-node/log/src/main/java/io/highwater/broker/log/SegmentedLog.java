@@ -26,6 +26,7 @@ final class SegmentedLog {
     private final LeaderEpochs epochs;
     private final Durability durability;
     private final TailBatches tail = new TailBatches();
+ private long cuts;
     private LogConfig config;
     private long startOffset;
     private long nextOffset;
@@ -110,7 +111,13 @@ final class SegmentedLog {
         return deletion(files);
     }
 
-    private void endAt(long offset) {
+    /// Rises whenever the end of the log is cut off.
+ long cuts() {
+ return cuts;
+ }
+
+ private void endAt(long offset) {
+ cuts++;
         nextOffset = offset;
         startOffset = Math.min(startOffset, offset);
         epochs.truncateFromEnd(offset);

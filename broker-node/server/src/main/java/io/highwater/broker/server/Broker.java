@@ -4,6 +4,10 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.config.Endpoint;
+import io.highwater.broker.server.gauges.GroupGauges;
+import io.highwater.broker.server.gauges.KafkaGauges;
+import io.highwater.broker.server.gauges.NodeGauges;
+import io.highwater.broker.server.gauges.ReplicationGauges;
 import io.highwater.broker.server.metrics.IdleTime;
 import io.highwater.broker.server.metrics.JvmMetrics;
 import io.highwater.broker.server.metrics.MBeans;
@@ -18,6 +22,7 @@ import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.shard.BackgroundThreads;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.wiring.NodeSecurity;
 import io.highwater.broker.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -124,7 +129,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /// Offers the metrics as Apache Kafka's MBeans until the node is closed. For a node that has its JVM to itself.
-    synchronized void showMBeans() {
+    public synchronized void showMBeans() {
         keep(MBeans.show(registry, startNs));
     }
 
@@ -142,7 +147,8 @@ public final class Broker implements AutoCloseable {
 
     private void open() {
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
-        NodeSecurity security = keep(new NodeSecurity(config));
+        NodeSecurity security = keep(new NodeSecurity(config, disk));
+        security.register(registry);
         EventLoops loops = keep(new EventLoops(config.shards()));
         BackgroundThreads background = keep(new BackgroundThreads(Math.max(
                 config.get(Settings.BACKGROUND_THREADS),
@@ -158,6 +164,7 @@ public final class Broker implements AutoCloseable {
                 () -> new ColdReads(node.dispatcher(), background),
                 new NetworkMetrics(registry),
                 node.connectionRates(),
+                node.parts().limits(),
                 () -> node.live(Settings.MAX_CONNECTIONS),
                 () -> node.live(Settings.MAX_CONNECTIONS_PER_IP)));
         bind(listeners, security);

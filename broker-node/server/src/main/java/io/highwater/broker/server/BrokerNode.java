@@ -11,10 +11,15 @@ import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.EnvelopeHandler;
 import io.highwater.broker.server.api.Forwarding;
 import io.highwater.broker.server.api.Handlers;
+import io.highwater.broker.server.api.ListenerRoles;
 import io.highwater.broker.server.api.RequestDispatcher;
 import io.highwater.broker.server.api.security.GuardedHandler;
 import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.gauges.QuorumGauges;
+import io.highwater.broker.server.gauges.TransactionGauges;
+import io.highwater.broker.server.limit.Limit;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.CompactionMetrics;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.metrics.MetricRegistry;
@@ -31,6 +36,7 @@ import io.highwater.broker.server.runtime.controller.ControllerDuties;
 import io.highwater.broker.server.runtime.controller.ControllerHost;
 import io.highwater.broker.server.runtime.controller.LostReplicas;
 import io.highwater.broker.server.runtime.controller.Membership;
+import io.highwater.broker.server.runtime.controller.MetadataRoom;
 import io.highwater.broker.server.runtime.controller.ProducerIds;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.controller.ReplicaDecisions;
@@ -52,6 +58,7 @@ import io.highwater.broker.server.runtime.replication.ReplicationSetup;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.runtime.storage.ReportingDisk;
 import io.highwater.broker.server.runtime.storage.Storage;
 import io.highwater.broker.server.runtime.transaction.Enlistments;
 import io.highwater.broker.server.runtime.transaction.Markers;
@@ -59,6 +66,11 @@ import io.highwater.broker.server.runtime.transaction.Transactions;
 import io.highwater.broker.server.runtime.upkeep.Upkeep;
 import io.highwater.broker.server.security.Authorizer;
 import io.highwater.broker.server.security.sasl.TokenSecret;
+import io.highwater.broker.server.wiring.Apis;
+import io.highwater.broker.server.wiring.ClusterBootstrap;
+import io.highwater.broker.server.wiring.NodeSecurity;
+import io.highwater.broker.server.wiring.NodeSettings;
+import io.highwater.broker.server.wiring.ServiceGate;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.security.SecureRandom;
@@ -120,14 +132,22 @@ public final class BrokerNode implements AutoCloseable {
         Shards shards = world.shards();
         this.quotaMetrics = new QuotaMetrics(registry);
         var metadata = new ClusterMetadata(config.interBrokerListener());
+        Limits limits = settings.limits(registry);
         this.node = new Node(
                 shards,
                 metadata,
                 new Partitions(shards, settings.maxProducers()),
-                new Groups(shards, world.background(), metadata, settings.groups(), world.random()),
-                new ClientQuotas(metadata, shards, settings.quotas(), quotaMetrics),
+                new Groups(
+                        shards,
+                        world.background(),
+                        metadata,
+                        settings.groups(),
+                        limits.budget(Limit.GROUPS),
+                        world.random()),
+                new ClientQuotas(metadata, shards, settings.quotas(), quotaMetrics, limits),
                 new TopicMetrics(registry, topic -> metadata.partitionCount(topic) > 0),
-                config.get(Settings.FETCH_MAX_BYTES));
+                config.get(Settings.FETCH_MAX_BYTES),
+                limits);
         this.configs = new ConfigDescriptions(nodeId, config.written());
         this.live = new LiveSettings(metadata, configs);
         this.logMetrics = new LogMetrics(registry);
@@ -149,13 +169,13 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Locks and reads the log directories.
     public static BrokerNode open(BrokerConfig config, World world, MetricRegistry registry) {
-        return open(config, world, registry, new NodeSecurity(config));
+        return open(config, world, registry, new NodeSecurity(config, world.disk()));
     }
 
     /// @param security shared with the sockets; the caller closes it
     static BrokerNode open(BrokerConfig config, World world, MetricRegistry registry, NodeSecurity security) {
         Storage storage = Storage.open(
-                world.disk(),
+                new ReportingDisk(world.disk(), registry),
                 new JournalSettings(
                         config.get(Settings.JOURNAL_BYTES), world.random().nextLong(), world.background()::inParallel),
                 config.logDirs(),
@@ -185,7 +205,12 @@ public final class BrokerNode implements AutoCloseable {
 
     /// How many connections may come at a time from one address.
     ConnectionRates connectionRates() {
-        return new ConnectionRates(node.metadata(), world.background(), settings.quotas(), quotaMetrics);
+        return new ConnectionRates(
+                node.metadata(),
+                world.background(),
+                settings.quotas(),
+                quotaMetrics,
+                ClientQuotas.meterBudget(node.limits(), node.shards()));
     }
 
     /// The value of a setting that may be changed while the node runs.
@@ -214,6 +239,9 @@ public final class BrokerNode implements AutoCloseable {
                         controllers),
                 world.random());
         storage.begin();
+        var room = new MetadataRoom(node.limits());
+        host.limit(room);
+        node.limits().beforeReading(() -> room.show(node.metadata().image()));
         AutoCloseable metadataLog = host::letGo;
         started.push(metadataLog);
         security.follow(node.metadata());
@@ -252,6 +280,7 @@ public final class BrokerNode implements AutoCloseable {
         started.remove(metadataLog);
         maintain(host, member);
         gate.open();
+        security.warnOfUsersThatAreNotThere();
         if (needsNobody(host)) {
             open.run();
         }
@@ -259,13 +288,14 @@ public final class BrokerNode implements AutoCloseable {
 
     private Transactions transactions(ProducerIds producerIds) {
         return new Transactions(
-                settings.transactions(live),
+                settings.transactions(live, node.limits()),
                 node.shards(),
                 world.background(),
                 node.metadata(),
                 new Markers(nodeId, node.shards(), node.metadata(), node.partitions(), node.groups(), world.peers()),
                 producerIds::next,
-                new TransactionMetrics(registry));
+                new TransactionMetrics(registry),
+                node.limits());
     }
 
     private LocalPartitions local(Transactions transactions, ReplicationSetup replication) {
@@ -396,7 +426,12 @@ public final class BrokerNode implements AutoCloseable {
             Transactions transactions,
             DirectoryMoves moves) {
         var creation = new TopicCreation(
-                host, controller, node.metadata(), config.get(Settings.AUTO_CREATE_TOPICS), settings.internalTopics());
+                host,
+                controller,
+                node.metadata(),
+                config.get(Settings.AUTO_CREATE_TOPICS),
+                settings.internalTopics(),
+                settings::ordinaryTopic);
         gate.hearNodes(dispatcher(new Apis(
                 node,
                 storage,
@@ -457,14 +492,14 @@ public final class BrokerNode implements AutoCloseable {
                 apis.clusterId(),
                 apis.nodeId());
         handlers.add(apiVersions);
-        handlers.add(new EnvelopeHandler(apis.host(), node.metadata(), gate::passedOn));
+        handlers.add(new EnvelopeHandler(apis.host(), node.metadata(), gate::passedOn, () -> table[0]));
         Authorizer authorizer = security.authorizer(node.metadata());
         handlers.addAll(apis.ofUsers(
                 authorizer.isEnabled(),
                 settings.tokens(world.random()),
                 new TokenSecret(config.get(Settings.TOKEN_SECRET))));
         if (config.isSecured()) {
-            handlers.replaceAll(handler -> new GuardedHandler<>(handler, apis.controllerListeners()));
+            handlers.replaceAll(handler -> new GuardedHandler<>(handler));
         }
         table[0] = new Handlers(handlers);
         return new RequestDispatcher(
@@ -473,6 +508,8 @@ public final class BrokerNode implements AutoCloseable {
                 new RequestMetrics(registry),
                 apis.node().quotas(),
                 new Forwarding(apis.host()),
-                authorizer);
+                authorizer,
+                new ListenerRoles(apis.controllerListeners()),
+                node.limits());
     }
 }

@@ -40,7 +40,7 @@ class BadFollowerIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        cluster = new RunningCluster(directory, 3, Map.of("min.insync.replicas", "2"));
+        cluster = RunningCluster.withOwnController(directory, 3, Map.of("min.insync.replicas", "2"));
         try (var admin = cluster.admin(1)) {
             topicId = Uuid.parse(admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3)))))
                     .topicId(TOPIC)

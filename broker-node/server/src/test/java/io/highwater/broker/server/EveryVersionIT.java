@@ -3,8 +3,11 @@ package io.highwater.broker.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.ApiVersionsRequest;
 import io.highwater.broker.protocol.message.ApiVersionsResponse;
+import io.highwater.broker.protocol.message.DescribeQuorumRequest;
+import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FindCoordinatorRequest;
 import io.highwater.broker.protocol.message.ListOffsetsRequest;
 import io.highwater.broker.protocol.message.MetadataRequest;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,25 +28,41 @@ class EveryVersionIT {
     private static final String MESSAGES = "io.highwater.broker.protocol.message.";
     private static final String TOPIC = "versions";
     private static final short FIRST_PRODUCE_VERSION = 3;
+ private static final short FIRST_FETCH_BY_ID = 13;
 
     @TempDir
     Path directory;
 
     @Test
     void everyAnnouncedVersionIsAnsweredReadably() throws IOException, ReflectiveOperationException {
-        try (var broker = new RunningBroker(directory);
-                var client = new RawClient(broker.port())) {
+        try (var cluster = RunningCluster.withOwnController(directory, 1, Map.of());
+                var client = new RawClient(cluster.port(1));
+                var node = new RawClient(cluster.port(RunningCluster.CONTROLLER))) {
             createTopic(client);
-            client.send(ApiKey.API_VERSIONS, (short) 0, 1, new ApiVersionsRequest());
-            var announced = ApiVersionsResponse.read(client.receive(1, (short) 0), (short) 0);
 
-            for (ApiVersionsResponse.ApiVersion api : announced.apiKeys()) {
-                ApiKey key = ApiKey.of(api.apiKey()).orElseThrow();
-                for (short version = lowest(key, api); version <= api.maxVersion(); version++) {
-                    ask(client, key, version);
-                }
+            askEverything(client, true);
+            askEverything(node, false);
+        }
+    }
+
+    private static void askEverything(RawClient client, boolean isBroker) throws IOException, ReflectiveOperationException {
+        client.send(ApiKey.API_VERSIONS, (short) 0, 1, new ApiVersionsRequest());
+        var announced = ApiVersionsResponse.read(client.receive(1, (short) 0), (short) 0);
+        for (ApiVersionsResponse.ApiVersion api : announced.apiKeys()) {
+            ApiKey key = ApiKey.of(api.apiKey()).orElseThrow();
+            // The controller's log is named by its id, which older fetches cannot do.
+            boolean isOfQuorum = key == ApiKey.FETCH && !isBroker;
+            for (short version = isOfQuorum ? FIRST_FETCH_BY_ID : lowest(key, api); version <= api.maxVersion(); version++) {
+                ask(client, key, version, isOfQuorum ? fetchOfQuorum() : request(key, version));
             }
         }
+    }
+
+    private static FetchRequest fetchOfQuorum() {
+        return new FetchRequest()
+                .topics(List.of(new FetchRequest.FetchTopic()
+                        .topicId(new Uuid(0, 1))
+                        .partitions(List.of(new FetchRequest.FetchPartition()))));
     }
 
     private static short lowest(ApiKey key, ApiVersionsResponse.ApiVersion api) {
@@ -57,9 +77,9 @@ class EveryVersionIT {
         client.receive(1, (short) 1);
     }
 
-    private static void ask(RawClient client, ApiKey key, short version)
+    private static void ask(RawClient client, ApiKey key, short version, Message request)
             throws IOException, ReflectiveOperationException {
-        client.send(key, version, version, request(key, version));
+        client.send(key, version, version, request);
 
         MessageReader answer = client.receive(version, key.responseHeaderVersion(version));
 
@@ -97,6 +117,11 @@ class EveryVersionIT {
                                 .topics(null));
                 yield request;
             }
+            case DESCRIBE_QUORUM ->
+                new DescribeQuorumRequest()
+                        .topics(List.of(new DescribeQuorumRequest.TopicData()
+                                .topicName("__cluster_metadata")
+                                .partitions(List.of(new DescribeQuorumRequest.PartitionData()))));
             case API_VERSIONS ->
                 new ApiVersionsRequest().clientSoftwareName("test").clientSoftwareVersion("1");
             default -> empty(key);

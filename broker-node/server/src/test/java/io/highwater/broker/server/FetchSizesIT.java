@@ -35,7 +35,7 @@ class FetchSizesIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        cluster = new RunningCluster(
+        cluster = RunningCluster.withOwnController(
                 directory, 3, Map.of("replica.fetch.max.bytes", "1", "replica.fetch.response.max.bytes", "1"));
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrapServers(), "batch.size", 0),

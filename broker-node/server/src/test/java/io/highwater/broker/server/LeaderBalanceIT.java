@@ -21,7 +21,7 @@ class LeaderBalanceIT {
 
     @Test
     void afterARestartOfAllNodesEachLeadsItsShare(@TempDir Path directory) throws Exception {
-        try (var cluster = new RunningCluster(directory, 3, Map.of())) {
+        try (var cluster = RunningCluster.withOwnController(directory, 3, Map.of())) {
             try (Admin admin = cluster.admin(1)) {
                 var replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
                 admin.createTopics(List.of(new NewTopic("orders", replicas)))

@@ -18,7 +18,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /// A socket and nothing that would protect the broker from it.
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     final Socket socket;
     final DataInputStream input;
 
@@ -48,7 +48,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /// The bytes of a request, its size first.
-    static ByteBuf frame(ApiKey key, short version, int correlationId, Message request) {
+    public static ByteBuf frame(ApiKey key, short version, int correlationId, Message request) {
         var writer = new MessageWriter(Unpooled.buffer());
         writer.writeInt(0);
         short bodyVersion = version > key.maxVersion() ? key.maxVersion() : version;

@@ -21,9 +21,13 @@ import org.apache.kafka.clients.admin.Admin;
 
 /// A cluster in this process, nodes 1 to n, each a voter and a broker.
 final class RunningCluster implements AutoCloseable {
+    /// The id of the node that is only a controller.
+    static final int CONTROLLER = 3000;
+
     private final Path directory;
     private final Map<String, String> overrides;
     private final Disk disk;
+ private final boolean hasOwnController;
     private final Map<Integer, Integer> ports = new TreeMap<>();
     private final Map<Integer, Broker> brokers = new TreeMap<>();
 
@@ -34,10 +38,23 @@ final class RunningCluster implements AutoCloseable {
     /// @param overrides in their values, `<node>` stands for `node-1` and so on
     /// @param disk      of all nodes
     RunningCluster(Path directory, int nodes, Map<String, String> overrides, Disk disk) {
+        this(directory, nodes, overrides, disk, false);
+    }
+
+    /// Nodes that are only brokers, and [#CONTROLLER] beside them, as in production. It has none of the overrides.
+    static RunningCluster withOwnController(Path directory, int brokers, Map<String, String> overrides) {
+        return new RunningCluster(directory, brokers, overrides, new SystemDisk(), true);
+    }
+
+    private RunningCluster(Path directory, int nodes, Map<String, String> overrides, Disk disk, boolean hasOwnController) {
+        this.hasOwnController = hasOwnController;
         this.disk = disk;
         this.directory = directory;
         this.overrides = overrides;
-        List<Integer> free = freePorts(nodes);
+        List<Integer> free = freePorts(nodes + 1);
+ if (hasOwnController) {
+ ports.put(CONTROLLER, free.getLast());
+ }
         IntStream.rangeClosed(1, nodes).forEach(id -> ports.put(id, free.get(id - 1)));
         start(List.copyOf(ports.keySet()));
     }
@@ -81,12 +98,20 @@ final class RunningCluster implements AutoCloseable {
                 "-1",
                 "offsets.topic.num.partitions",
                 "3"));
-        overrides.forEach((key, value) -> settings.put(key, value.replace("<node>", "node-" + id)));
+        if (hasOwnController) {
+            settings.put("process.roles", id == CONTROLLER ? "controller" : "broker");
+            settings.put("controller.listener.names", "CONTROLLER");
+        }
+        if (id == CONTROLLER) {
+            settings.put("listeners", "CONTROLLER://127.0.0.1:" + ports.get(id));
+        } else {
+            overrides.forEach((key, value) -> settings.put(key, value.replace("<node>", "node-" + id)));
+        }
         return settings;
     }
 
     String voters() {
-        return ports.entrySet().stream()
+        return ports.entrySet().stream().filter(node -> !hasOwnController || node.getKey() == CONTROLLER)
                 .map(node -> "%s@127.0.0.1:%s".formatted(node.getKey(), node.getValue()))
                 .collect(Collectors.joining(","));
     }
@@ -126,7 +151,7 @@ final class RunningCluster implements AutoCloseable {
     }
 
     String bootstrapServers() {
-        return ports.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return ports.keySet().stream().filter(id -> id != CONTROLLER).map(id -> "127.0.0.1:" + ports.get(id)).collect(Collectors.joining(","));
     }
 
     /// A client that knows one node only.
@@ -137,7 +162,11 @@ final class RunningCluster implements AutoCloseable {
     @Override
     public void close() {
         // Together: the last ones alone would have no majority to say good-bye to.
-        brokers.values().parallelStream().forEach(Broker::close);
+        Broker controller = brokers.remove(CONTROLLER);
+ brokers.values().parallelStream().forEach(Broker::close);
+ if (controller != null) {
+ controller.close();
+ }
         brokers.clear();
     }
 }

@@ -2,6 +2,7 @@ package io.highwater.broker.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.server.cli.CommandLine;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.settings.Settings;
 import java.io.ByteArrayOutputStream;
@@ -181,7 +182,7 @@ class UnusableStartIT {
         Stream.concat(Stream.of("listeners=PLAINTEXT://127.0.0.1:0", "highwater.http.port=-1"), settings.stream())
                 .forEach(setting -> arguments.addAll(List.of("--override", inFolder(setting))));
 
-        int status = new Main(print(out), print(err), Map.of()).run(arguments.toArray(String[]::new));
+        int status = new CommandLine(print(out), print(err), Map.of()).run(arguments.toArray(String[]::new));
 
         assertThat(status).isOne();
         return err.toString(StandardCharsets.UTF_8);

@@ -57,7 +57,12 @@ sealed interface Limit {
 
         @Override
         public String words(Type type) {
-            return (type == Type.LIST ? "a list of some of " : "one of ") + String.join(", ", words);
+            return (type == Type.LIST ? "a list of some of " : "one of ")
+                    + String.join(
+                            ", ",
+                            words.stream()
+                                    .map(word -> word.isEmpty() ? "(empty)" : word)
+                                    .toList());
         }
     }
 

@@ -16,11 +16,10 @@ interface ProducerSettings {
             .atLeast(0)
             .is("Producers whose sequences a broker remembers at most, in all its partitions together. Beyond it, those"
                     + " that were silent longest are forgotten. 0 derives it from the heap.");
-    List<Setting<?>> PRODUCERS_UNSUPPORTED = List.of(PRODUCERS
+    Setting<Integer> PRODUCER_ID_EXPIRATION_CHECK_MS = PRODUCERS
             .integer("producer.id.expiration.check.interval.ms", 600_000)
             .atLeast(1)
-            .withoutEffect("producers are checked when their log is")
-            .is("How often silent producers are looked for."));
+            .is("How often silent producers are looked for.");
 
     Section TRANSACTIONS = Section.of(Scope.READ_ONLY, "Transactions");
 
@@ -67,8 +66,8 @@ interface ProducerSettings {
     Setting<Long> TRANSACTIONS_MAX_BYTES = TRANSACTIONS
             .longInteger("highwater.transaction.state.max.bytes", 0)
             .atLeast(0)
-            .is("Memory for the transactional ids of all coordinators. Beyond it, those that were silent longest are"
-                    + " forgotten. 0 is an eighth of the heap.");
+            .is("Memory for the transactional ids of all coordinators. A user whose share of it is full gets no"
+                    + " new ids. 0 is an eighth of the heap.");
     List<Setting<?>> TRANSACTIONS_UNSUPPORTED = List.of(
             TRANSACTIONS
                     .bool("transaction.two.phase.commit.enable", false)

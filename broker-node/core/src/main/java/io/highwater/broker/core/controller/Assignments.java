@@ -22,8 +22,9 @@ final class Assignments {
             return refusal;
         }
         if (replicationFactor != 0 && replicas.size() != replicationFactor) {
-            return invalid("Partition %s has %s replica(s), but the other partitions have %s. All must have the same."
-                    .formatted(partition, replicas.size(), replicationFactor));
+            return invalid(
+                    "The manual partition assignment includes a partition with %2$s replica(s), but this is not consistent with previous partitions, which have %3$s replica(s). It is partition %1$s."
+                            .formatted(partition, replicas.size(), replicationFactor));
         }
         for (var broker : replicas) {
             var known = image.brokers().get(broker);
@@ -34,8 +35,9 @@ final class Assignments {
             }
         }
         if (inSync(image, replicas).isEmpty()) {
-            return invalid("All brokers of partition %s are fenced or shutting down: %s. Assign it to a running broker."
-                    .formatted(partition, replicas));
+            return invalid(
+                    "All brokers specified in the manual partition assignment for partition %s are fenced or in controlled shutdown. They are %s; assign it to a running broker."
+                            .formatted(partition, replicas));
         }
         return Optional.empty();
     }
@@ -44,18 +46,23 @@ final class Assignments {
     static Optional<Refusal> checkBrokers(MetadataImage image, int partition, List<Integer> replicas) {
         if (replicas.isEmpty()) {
             return invalid(
-                    "Partition %s has an empty list of replicas. Name at least one broker.".formatted(partition));
+                    "The manual partition assignment includes an empty replica list. Name at least one broker for partition %s."
+                            .formatted(partition));
         }
         for (int broker : replicas) {
             if (!image.brokers().containsKey(broker)) {
-                return invalid("Partition %s is assigned to broker %s, which is not registered. Registered are %s."
-                        .formatted(partition, broker, image.brokers().keySet()));
+                return invalid(
+                        "The manual partition assignment includes broker %2$s, but no such broker is registered. It is partition %1$s; registered are %3$s."
+                                .formatted(partition, broker, image.brokers().keySet()));
             }
         }
-        return new HashSet<>(replicas).size() == replicas.size()
-                ? Optional.empty()
-                : invalid("Partition %s is assigned to the same broker more than once: %s."
-                        .formatted(partition, replicas));
+        var seen = new HashSet<Integer>();
+        return replicas.stream()
+                .filter(broker -> !seen.add(broker))
+                .findFirst()
+                .flatMap(broker -> invalid(
+                        "The manual partition assignment includes the broker %s more than once. It is partition %s."
+                                .formatted(broker, partition)));
     }
 
     private static Optional<Refusal> invalid(String message) {

@@ -154,7 +154,7 @@ final class BrokerDecisions {
                     List.of(),
                     new UnregisterBrokerResponse()
                             .errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code())
-                            .errorMessage("There is no broker %s. Registered are %s."
+                            .errorMessage("Broker ID %s is not currently registered. Registered are %s."
                                     .formatted(
                                             request.brokerId(), image.brokers().keySet())));
         }

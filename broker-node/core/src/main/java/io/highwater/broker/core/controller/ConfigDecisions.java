@@ -9,11 +9,13 @@ import io.highwater.broker.protocol.message.IncrementalAlterConfigsResponse;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Type;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Changing configurations: key by key, or all at once.
@@ -22,6 +24,13 @@ final class ConfigDecisions {
     private static final byte DELETE = 1;
     private static final byte APPEND = 2;
     private static final byte SUBTRACT = 3;
+
+    private final Set<Integer> controllers;
+
+    /// @param controllers ids of the voters of the quorum
+    ConfigDecisions(Set<Integer> controllers) {
+        this.controllers = controllers;
+    }
 
     /// The new configuration of a resource, or the reason for a refusal.
     private record Change(Map<String, @Nullable String> values, Optional<Refusal> refusal) {
@@ -37,8 +46,8 @@ final class ConfigDecisions {
         var records = new ArrayList<MetadataRecord>();
         var response = new IncrementalAlterConfigsResponse();
         var resources = request.resources().stream()
-                .map(wanted -> resource(wanted.resourceType(), wanted.resourceName()))
-                .toList();
+                .collect(Collectors.groupingBy(
+                        wanted -> resource(wanted.resourceType(), wanted.resourceName()), Collectors.counting()));
         var entries = request.resources().stream()
                 .mapToInt(wanted -> wanted.configs().size())
                 .sum();
@@ -107,9 +116,9 @@ final class ConfigDecisions {
     private static String combine(List<String> before, List<String> operand, byte operation) {
         var elements = new ArrayList<>(before);
         if (operation == SUBTRACT) {
-            elements.removeAll(operand);
+            elements.removeAll(Set.copyOf(operand));
         } else {
-            operand.stream().filter(element -> !elements.contains(element)).forEach(elements::add);
+            operand.stream().filter(new HashSet<>(before)::add).forEach(elements::add);
         }
         return String.join(",", elements);
     }
@@ -120,8 +129,8 @@ final class ConfigDecisions {
         var records = new ArrayList<MetadataRecord>();
         var response = new AlterConfigsResponse();
         var resources = request.resources().stream()
-                .map(wanted -> resource(wanted.resourceType(), wanted.resourceName()))
-                .toList();
+                .collect(Collectors.groupingBy(
+                        wanted -> resource(wanted.resourceType(), wanted.resourceName()), Collectors.counting()));
         var entries = request.resources().stream()
                 .mapToInt(wanted -> wanted.configs().size())
                 .sum();
@@ -164,14 +173,14 @@ final class ConfigDecisions {
 
     /// What is wrong with the request as a whole. A resource that is named twice is refused twice: it is unclear which
     /// one was meant.
-    private static Optional<Change> refuse(List<ConfigResource> all, ConfigResource resource, int entries) {
+    private static Optional<Change> refuse(Map<ConfigResource, Long> mentions, ConfigResource resource, int entries) {
         if (entries > Controller.MAX_RECORDS) {
             return Optional.of(Change.refused(
                     ErrorCode.POLICY_VIOLATION,
                     "The request changes %s settings; at most %s are allowed at a time. Nothing was changed."
                             .formatted(entries, Controller.MAX_RECORDS)));
         }
-        return Collections.frequency(all, resource) > 1
+        return mentions.getOrDefault(resource, 0L) > 1
                 ? Optional.of(Change.refused(
                         ErrorCode.INVALID_REQUEST,
                         "The request names %s '%s' more than once. Name it once."
@@ -184,9 +193,9 @@ final class ConfigDecisions {
                 ErrorCode.INVALID_REQUEST, "%s is changed more than once in one request.".formatted(name));
     }
 
-    private static Optional<Refusal> decide(
+    private Optional<Refusal> decide(
             MetadataImage image, ConfigResource resource, Change change, List<MetadataRecord> records) {
-        var refusal = Configurations.checkResource(image, resource)
+        var refusal = Configurations.checkResource(image, controllers, resource)
                 .or(change::refusal)
                 .or(() -> Configurations.checkAgreed(resource, change.values()))
                 .or(() -> Configurations.checkCordoned(image, resource, change.values()))

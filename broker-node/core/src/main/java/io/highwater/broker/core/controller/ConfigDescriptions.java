@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,8 @@ public final class ConfigDescriptions {
         return response;
     }
 
-    private DescribeConfigsResult describe(
+    /// One resource of a request.
+    public DescribeConfigsResult describe(
             MetadataImage image, DescribeConfigsResource wanted, DescribeConfigsRequest request) {
         var resource = new ConfigResource(ConfigResource.Type.of(wanted.resourceType()), wanted.resourceName());
         var result =
@@ -65,9 +67,10 @@ public final class ConfigDescriptions {
             return result.errorCode(refusal.get().error().code())
                     .errorMessage(refusal.get().message());
         }
-        var names = wanted.configurationKeys();
+        var keys = wanted.configurationKeys();
+        Set<String> names = keys == null ? Set.of() : Set.copyOf(keys);
         for (var entry : entries(image, resource)) {
-            if (names == null || names.isEmpty() || names.contains(entry.name())) {
+            if (names.isEmpty() || names.contains(entry.name())) {
                 result.configs().add(entry.describe(request));
             }
         }
@@ -81,14 +84,15 @@ public final class ConfigDescriptions {
         if (isForeignBroker) {
             return Optional.of(new Refusal(
                     ErrorCode.INVALID_REQUEST,
-                    "This is node %s; ask node %s for its own configuration.".formatted(nodeId, resource.name())));
+                    "Unexpected broker id, expected %s or empty string, but received %s. Ask each node for its own configuration."
+                            .formatted(nodeId, resource.name())));
         }
         if (resource.type() == ConfigResource.Type.TOPIC && resource.name().isEmpty()) {
             return Optional.of(new Refusal(
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     TopicNames.problem(resource.name()).orElse("")));
         }
-        return Configurations.checkResource(image, resource);
+        return Configurations.checkResource(image, Set.of(nodeId), resource);
     }
 
     /// What counts for this node: what was set while it ran, else what its configuration says, else the default.

@@ -13,7 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Rules for changing the configuration of topics, brokers, groups and subscriptions to client metrics. The error codes
@@ -40,10 +42,12 @@ final class Configurations {
     }
 
     /// Checks that the resource exists.
-    static Optional<Refusal> checkResource(MetadataImage image, ConfigResource resource) {
+    ///
+    /// @param controllers ids of nodes that have settings without being registered as brokers
+    static Optional<Refusal> checkResource(MetadataImage image, Set<Integer> controllers, ConfigResource resource) {
         return switch (resource.type()) {
             case TOPIC -> checkTopic(image, resource.name());
-            case BROKER -> checkBroker(image, resource.name());
+            case BROKER -> checkNode(image, controllers, resource.name());
             case GROUP -> checkNamed("group", resource.name());
             case CLIENT_METRICS -> checkNamed("subscription to client metrics", resource.name());
             case BROKER_LOGGER, UNKNOWN ->
@@ -58,7 +62,7 @@ final class Configurations {
         if (name.isEmpty()) {
             return refuse(
                     ErrorCode.INVALID_REQUEST,
-                    "The name of the topic must not be empty; defaults of all topics are set on brokers.");
+                    "Default topic resources are not allowed. Defaults of all topics are set on brokers.");
         }
         if (image.topic(name).isPresent()) {
             return Optional.empty();
@@ -67,18 +71,17 @@ final class Configurations {
                 .map(problem -> new Refusal(ErrorCode.INVALID_TOPIC_EXCEPTION, problem))
                 .or(() -> refuse(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                        "There is no topic '%s'. Check its name, or create it first.".formatted(name)));
+                        "The topic '%s' does not exist. Check its name, or create it first.".formatted(name)));
     }
 
-    private static Optional<Refusal> checkBroker(MetadataImage image, String name) {
-        var isKnown =
-                name.isEmpty() || image.brokers().keySet().stream().anyMatch(id -> name.equals(Integer.toString(id)));
-        return isKnown
+    private static Optional<Refusal> checkNode(MetadataImage image, Set<Integer> controllers, String name) {
+        var nodes = new TreeSet<>(controllers);
+        nodes.addAll(image.brokers().keySet());
+        return name.isEmpty() || nodes.stream().anyMatch(id -> name.equals(Integer.toString(id)))
                 ? Optional.empty()
                 : refuse(
                         ErrorCode.INVALID_REQUEST,
-                        "There is no broker '%s'. Registered are %s; the empty name means all."
-                                .formatted(name, image.brokers().keySet()));
+                        "No node with id %s found. The nodes are %s; the empty name means all.".formatted(name, nodes));
     }
 
     private static Optional<Refusal> checkNamed(String what, String name) {
@@ -169,7 +172,7 @@ final class Configurations {
                         type == ConfigResource.Type.CLIENT_METRICS
                                 ? ErrorCode.INVALID_REQUEST
                                 : ErrorCode.INVALID_CONFIG,
-                        "Unknown %s configuration '%s'. Known are %s.".formatted(readable(type), name, known(type)));
+                        "Unknown %s config name: %s. Known are %s.".formatted(readable(type), name, known(type)));
     }
 
     private static String readable(ConfigResource.Type type) {
@@ -192,7 +195,7 @@ final class Configurations {
                 .or(() -> setting.violation(value)
                         .map(allowed -> new Refusal(
                                 error,
-                                "Invalid value '%s' for configuration %s: it must be %s."
+                                "Invalid value %s for configuration %s: it must be %s."
                                         .formatted(
                                                 setting.isSensitive() ? "(hidden)" : value, setting.name(), allowed))));
     }

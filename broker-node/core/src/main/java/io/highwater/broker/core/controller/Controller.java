@@ -41,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -74,7 +75,7 @@ public final class Controller {
     private final Reassignments reassignments;
     private final AlterPartitionDecisions inSync;
     private final FeatureDecisions features = new FeatureDecisions();
-    private final ConfigDecisions configs = new ConfigDecisions();
+
     private final BrokerDecisions brokers;
     private final Sessions sessions;
     private final Leaderships leaderships;
@@ -199,12 +200,26 @@ public final class Controller {
     /// IncrementalAlterConfigs: sets, deletes, appends to and subtracts from single keys.
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, IncrementalAlterConfigsRequest request) {
-        return withElections(image, configs.alter(image, request));
+        return incrementalAlterConfigs(image, Set.of(), request);
+    }
+
+    /// As above; also for nodes that are only controllers.
+    ///
+    /// @param voters ids of the voters of the quorum
+    public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
+            MetadataImage image, Set<Integer> voters, IncrementalAlterConfigsRequest request) {
+        return withElections(image, new ConfigDecisions(voters).alter(image, request));
     }
 
     /// AlterConfigs: replaces everything that is set for a resource.
     public ControllerResult<AlterConfigsResponse> alterConfigs(MetadataImage image, AlterConfigsRequest request) {
-        return withElections(image, configs.replace(image, request));
+        return alterConfigs(image, Set.of(), request);
+    }
+
+    /// As above; also for nodes that are only controllers.
+    public ControllerResult<AlterConfigsResponse> alterConfigs(
+            MetadataImage image, Set<Integer> voters, AlterConfigsRequest request) {
+        return withElections(image, new ConfigDecisions(voters).replace(image, request));
     }
 
     /// Which replicas are eligible to lead depends on `min.insync.replicas` and `unclean.leader.election.enable`: what

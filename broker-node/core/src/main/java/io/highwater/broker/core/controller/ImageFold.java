@@ -45,7 +45,8 @@ final class ImageFold {
     final Map<Uuid, String> topicNames;
     final Map<ConfigResource, NavigableMap<String, String>> configs;
     final TreeMap<String, Short> features;
-    QuotaImage quotas;
+    private final QuotaImage quotas;
+    private final List<ClientQuotaRecord> quotaRecords = new ArrayList<>();
     long nextProducerId;
     final KeptRecords kept;
     private final SecurityImage security;
@@ -87,6 +88,10 @@ final class ImageFold {
         return topics;
     }
 
+    QuotaImage quotas() {
+        return quotas.with(quotaRecords);
+    }
+
     SecurityImage security() {
         return security.with(securityRecords);
     }
@@ -102,7 +107,7 @@ final class ImageFold {
             case PartitionChangeRecord change -> change(change);
             case ConfigRecord config -> configure(config);
             case FeatureLevelRecord feature -> feature(feature);
-            case ClientQuotaRecord quota -> quotas = quotas.with(quota);
+            case ClientQuotaRecord quota -> quotaRecords.add(quota);
             case ProducerIdsRecord block -> nextProducerId = block.nextProducerId();
             case RegisterBrokerRecord broker -> brokers.put(broker.brokerId(), registered(broker));
             case UnregisterBrokerRecord broker -> brokers.remove(broker.brokerId());

@@ -53,7 +53,7 @@ final class LeaderElections {
     }
 
     private static ElectLeadersResponse refuseKind(ElectLeadersRequest request, ElectLeadersResponse response) {
-        var why = "Election type %s is unknown; 0 is preferred and 1 is unclean.".formatted(request.electionType());
+        var why = "Unknown election type %s; 0 is preferred and 1 is unclean.".formatted(request.electionType());
         var wanted = request.topicPartitions();
         if (wanted != null) {
             wanted.forEach(topic -> response.replicaElectionResults()
@@ -96,13 +96,13 @@ final class LeaderElections {
     private Outcome elect(MetadataImage image, String name, int index, byte type) {
         var topic = image.topic(name);
         if (topic.isEmpty()) {
-            return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '%s'.".formatted(name));
+            return Outcome.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "No such topic as %s".formatted(name));
         }
         var partitions = topic.get().partitions();
         if (index < 0 || index >= partitions.size()) {
             return Outcome.refused(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    "There is no partition %s-%s; the topic has %s.".formatted(name, index, partitions.size()));
+                    "No such partition as %s-%s; the topic has %s.".formatted(name, index, partitions.size()));
         }
         var partition = partitions.get(index);
         return type == PREFERRED

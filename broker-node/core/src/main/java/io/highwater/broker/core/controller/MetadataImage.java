@@ -34,7 +34,7 @@ public final class MetadataImage {
         this.topicNames = Collections.unmodifiableMap(fold.topicNames);
         this.configs = Collections.unmodifiableMap(fold.configs);
         this.features = Collections.unmodifiableNavigableMap(fold.features);
-        this.quotas = fold.quotas;
+        this.quotas = fold.quotas();
         this.nextProducerId = fold.nextProducerId;
         this.security = fold.security();
         this.kept = fold.kept;

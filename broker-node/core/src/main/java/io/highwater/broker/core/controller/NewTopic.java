@@ -86,7 +86,8 @@ final class NewTopic {
             if (config.value() == null) {
                 return refuse(
                         ErrorCode.INVALID_CONFIG,
-                        "%s has no value. Leave the key out to use the default.".formatted(config.name()));
+                        "Null value not supported for topic configs: %s. Leave the key out to use the default."
+                                .formatted(config.name()));
             }
             if (values.put(config.name(), config.value()) != null) {
                 return refuse(
@@ -100,13 +101,13 @@ final class NewTopic {
         if (topic.replicationFactor() < -1 || topic.replicationFactor() == 0) {
             return refuse(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
-                    "Replication factor must be larger than 0, or -1 to use the default value, but is %s."
+                    "Replication factor must be larger than 0, or -1 to use the default value. It is %s."
                             .formatted(topic.replicationFactor()));
         }
         if (topic.numPartitions() < -1 || topic.numPartitions() == 0) {
             return refuse(
                     ErrorCode.INVALID_PARTITIONS,
-                    "Number of partitions must be larger than 0, or -1 to use the default value, but is %s."
+                    "Number of partitions was set to an invalid non-positive value. It is %s; -1 means the default."
                             .formatted(topic.numPartitions()));
         }
         return checkReplicationFactor(placement, replicationFactor());
@@ -124,7 +125,7 @@ final class NewTopic {
                 ? Optional.empty()
                 : refuse(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
-                        "Unable to replicate the partition %s time(s): only %s broker(s) are registered. Ask for at most %s."
+                        "Unable to replicate the partition %s time(s): The target replication factor of %1$s cannot be reached because only %s broker(s) are registered or some brokers have all their log directories cordoned. Ask for at most %s."
                                 .formatted(replicationFactor, placement.brokerCount(), placement.brokerCount()));
     }
 
@@ -146,7 +147,7 @@ final class NewTopic {
             if (seen.put(partition, partition) != null) {
                 return refuse(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "Partition %s is assigned more than once.".formatted(partition));
+                        "Found multiple manual partition assignments for partition %s".formatted(partition));
             }
             var refusal = Assignments.check(image, partition, assignment.brokerIds(), replicationFactor);
             if (refusal.isPresent()) {
@@ -158,7 +159,8 @@ final class NewTopic {
                 ? Optional.empty()
                 : refuse(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "Partitions must be numbered from 0 without gaps, but are %s.".formatted(seen.keySet()));
+                        "partitions should be a consecutive 0-based integer sequence, but are %s."
+                                .formatted(seen.keySet()));
     }
 
     private static Optional<Refusal> refuse(ErrorCode error, String message) {

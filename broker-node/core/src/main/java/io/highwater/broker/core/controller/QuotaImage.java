@@ -8,6 +8,7 @@ import io.highwater.broker.core.controller.QuotaLimit.Sharers;
 import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -91,25 +92,32 @@ public final class QuotaImage {
         return quotas;
     }
 
-    QuotaImage with(ClientQuotaRecord record) {
+    QuotaImage with(List<ClientQuotaRecord> records) {
+        if (records.isEmpty()) {
+            return this;
+        }
+        var all = new HashMap<>(quotas);
+        records.forEach(record -> apply(record, all));
+        return new QuotaImage(Collections.unmodifiableMap(all));
+    }
+
+    private static void apply(ClientQuotaRecord record, Map<QuotaEntity, NavigableMap<String, Double>> all) {
         var entity = QuotaEntity.client(Absent.ABSENT, Absent.ABSENT);
         for (var part : record.entity()) {
             var name = part.entityName();
             entity = entity.with(part.entityType(), name == null ? Default.DEFAULT : new Exact(name));
         }
-        var changed = new TreeMap<>(of(entity));
+        var changed = new TreeMap<>(all.getOrDefault(entity, Collections.emptyNavigableMap()));
         if (record.remove()) {
             changed.remove(record.key());
         } else {
             changed.put(record.key(), record.value());
         }
-        var all = new HashMap<>(quotas);
         if (changed.isEmpty()) {
             all.remove(entity);
         } else {
             all.put(entity, Collections.unmodifiableNavigableMap(changed));
         }
-        return new QuotaImage(Collections.unmodifiableMap(all));
     }
 
     private @Nullable Double value(QuotaEntity entity, QuotaKey key) {

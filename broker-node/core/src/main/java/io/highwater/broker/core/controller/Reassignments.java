@@ -61,14 +61,14 @@ final class Reassignments {
             List<MetadataRecord> records) {
         var topic = image.topic(name);
         if (topic.isEmpty()) {
-            return refuse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '%s'.".formatted(name));
+            return refuse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Unable to find a topic named %s.".formatted(name));
         }
         var index = wanted.partitionIndex();
         var partition = topic.get().partition(index);
         if (partition.isEmpty()) {
             return refuse(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    "There is no partition %s-%s; the topic has %s."
+                    "Unable to find partition %s:%s. The topic has %s."
                             .formatted(name, index, topic.get().partitions().size()));
         }
         var replicas = wanted.replicas();
@@ -90,7 +90,7 @@ final class Reassignments {
                 ? Optional.empty()
                 : refuse(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
-                        "The replication factor would change from %s to %s, which the request does not allow."
+                        "The replication factor is changed from %s to %s, which the request does not allow."
                                 .formatted(count, replicas.size()));
     }
 
@@ -126,7 +126,7 @@ final class Reassignments {
         if (without(partition.candidates(), partition.adding()).isEmpty()) {
             return refuse(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    "The reassignment of %s-%s cannot be cancelled: no other replica than the new ones has all records: %s."
+                    "Unable to revert partition assignment for %s:%s because it would require an unclean leader election. Only new replicas have all records: %s."
                             .formatted(name, partition.partition(), partition.candidates()));
         }
         leaderships

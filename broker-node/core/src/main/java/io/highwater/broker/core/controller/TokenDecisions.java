@@ -1,5 +1,6 @@
 package io.highwater.broker.core.controller;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.metadata.DelegationTokenRecord;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Issues, renews and ends delegation tokens. Times are milliseconds since 1970. Source: KIP-48, KIP-373.
 ///
@@ -15,7 +17,13 @@ import java.util.random.RandomGenerator;
 /// @param expiryMs      how long it is valid without a renewal
 /// @param random        source of ids
 public record TokenDecisions(long maxLifetimeMs, long expiryMs, RandomGenerator random) {
-    private static final int MAX_TOKENS = 10_000;
+    /// Room for 10,000 ordinary tokens of one user. The same on every node, because each holds all tokens.
+    public static final long MAX_BYTES = 8 * 1024 * 1024;
+
+    /// What a token takes on the heap without the names of its parties.
+    private static final int TOKEN_BYTES = 400;
+
+    private static final int PARTY_BYTES = 50;
     private static final int MAX_RENEWERS = 20;
     private static final int MAX_CHARACTERS = 1_000;
 
@@ -26,7 +34,7 @@ public record TokenDecisions(long maxLifetimeMs, long expiryMs, RandomGenerator 
         }
     }
 
-    /// Issues a token, and removes those that have expired. Empty when the cluster has no room for it.
+    /// Issues a token, and removes those that have expired. Empty when its requester has no room for it.
     ///
     /// @param parties    has the owner, the requester and the renewers; becomes the token
     /// @param lifetimeMs what the client asks for; the longest unless it is positive
@@ -38,7 +46,7 @@ public record TokenDecisions(long maxLifetimeMs, long expiryMs, RandomGenerator 
                 .filter(token -> token.expirationTimestamp() < nowMs)
                 .limit(Controller.MAX_RECORDS - 1)
                 .forEach(token -> records.add(removal(token)));
-        if (tokens.size() - records.size() >= MAX_TOKENS
+        if (!hasRoom(image, parties, nowMs)
                 || parties.renewers().size() > MAX_RENEWERS
                 || parties.owner().length()
                                 + String.join("", parties.renewers()).length()
@@ -80,6 +88,24 @@ public record TokenDecisions(long maxLifetimeMs, long expiryMs, RandomGenerator 
                 .expirationTimestamp(Math.min(token.maxTimestamp(), after(nowMs, periodMs)));
         return new ControllerResult<>(
                 List.of(MetadataRecord.of(changed)), new Expiry(ErrorCode.NONE, changed.expirationTimestamp()));
+    }
+
+    private static boolean hasRoom(MetadataImage image, DelegationTokenRecord wanted, long nowMs) {
+        long used = bytes(wanted);
+        long held = used;
+        for (var token : image.security().tokens().values()) {
+            long bytes = token.expirationTimestamp() < nowMs ? 0 : bytes(token);
+            used += bytes;
+            held += token.requester().equals(wanted.requester()) ? bytes : 0;
+        }
+        return Budget.isFair(MAX_BYTES, used, held);
+    }
+
+    static long bytes(DelegationTokenRecord token) {
+        return TOKEN_BYTES
+                + Stream.concat(Stream.of(token.owner(), token.requester()), token.renewers().stream())
+                        .mapToLong(party -> PARTY_BYTES + 2L * party.length())
+                        .sum();
     }
 
     private static MetadataRecord removal(DelegationTokenRecord token) {

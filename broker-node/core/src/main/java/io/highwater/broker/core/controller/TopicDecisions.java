@@ -137,7 +137,7 @@ final class TopicDecisions {
         return partitions > Controller.MAX_RECORDS
                 ? refuse(
                         ErrorCode.POLICY_VIOLATION,
-                        "The request asks for %s partitions; at most %s are allowed at a time. Nothing was created."
+                        "Excessively large number of partitions per request. It asks for %s; at most %s are allowed at a time. Nothing was created."
                                 .formatted(partitions, Controller.MAX_RECORDS))
                 : Optional.empty();
     }
@@ -290,7 +290,7 @@ final class TopicDecisions {
         return assignments != null && assignments.size() != wanted.count() - count
                 ? refuse(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                        "%s partition(s) are to be added, but %s assignment(s) were given."
+                        "Attempted to add %s additional partition(s), but only %s assignment(s) were specified."
                                 .formatted(wanted.count() - count, assignments.size()))
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.highwater.broker.core.group.GroupState.Dead;
 import io.highwater.broker.core.group.GroupState.Empty;
 import io.highwater.broker.core.group.GroupState.PreparingRebalance;
 import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.highwater.broker.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
@@ -17,20 +18,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One group: its members, its generation and its offsets. Holds the facts and answers questions about them; what
 /// happens when is decided by [Rebalance] and the request classes.
 ///
-/// Map of the file: identity and state; members coming and going; static members; the joining phase; protocols; the
-/// next generation; checks of a member's claims.
+/// Map of the file: memory; identity and state; members coming and going; static members; the joining phase;
+/// protocols; the next generation; checks of a member's claims.
 final class Group {
+    /// What a group takes on the heap without its members, its offsets and the characters of its id.
+    private static final int BYTES = 900;
+
     /// The protocol type of consumers, whose subscriptions we can read.
     static final String CONSUMER = "consumer";
 
     private final String id;
-    private final Offsets offsets = new Offsets();
+    private final Offsets offsets;
+    private final Consumer<Group> onResize;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> staticMembers = new LinkedHashMap<>();
     private final Set<String> pendingJoins = new LinkedHashSet<>();
@@ -43,9 +49,48 @@ final class Group {
     private @Nullable String leader;
     private @Nullable Set<String> subscribedTopics;
 
-    Group(String id, long nowMs) {
+    private String owner = Budget.ANONYMOUS;
+
+    /// Negative while it has to be counted again.
+    private long membersBytes;
+
+    /// @param onResize hears that [#bytes] may have changed
+    Group(String id, long nowMs, Consumer<Group> onResize) {
         this.id = id;
         this.stateSinceMs = nowMs;
+        this.onResize = onResize;
+        this.offsets = new Offsets(id, () -> onResize.accept(this));
+    }
+
+    // ---- memory
+
+    /// The user whose share of the memory for groups it takes.
+    String owner() {
+        return owner;
+    }
+
+    /// A group without a known owner goes to the first user that joins it or commits to it.
+    void adopt(String user) {
+        if (owner.equals(Budget.ANONYMOUS) && !user.equals(owner)) {
+            owner = user;
+            onResize.accept(this);
+        }
+    }
+
+    /// About what it takes on the heap.
+    long bytes() {
+        if (membersBytes < 0) {
+            membersBytes = members.values().stream().mapToLong(Member::bytes).sum()
+                    + pendingJoins.stream().mapToLong(Member::pendingBytes).sum()
+                    + (protocolType == null ? 0 : 2L * protocolType.length());
+        }
+        return BYTES + 2L * id.length() + membersBytes + offsets.bytes();
+    }
+
+    /// Members have come, gone or brought something else.
+    void membersChanged() {
+        membersBytes = -1;
+        onResize.accept(this);
     }
 
     // ---- identity and state
@@ -68,6 +113,7 @@ final class Group {
     }
 
     void become(GroupState newState, long nowMs) {
+        membersChanged();
         state = newState;
         stateSinceMs = nowMs;
     }
@@ -142,12 +188,14 @@ final class Group {
         if (leader == null) {
             leader = member.id();
         }
+        membersChanged();
         members.put(member.id(), member);
         pendingJoins.remove(member.id());
     }
 
     /// Forgets a member or a pending one; another member becomes leader if it led.
     void remove(String memberId) {
+        membersChanged();
         var removed = members.remove(memberId);
         if (removed != null && removed.instanceId() != null) {
             staticMembers.remove(removed.instanceId());
@@ -188,6 +236,7 @@ final class Group {
             throw new InvariantViolation("group " + id + " has no member " + oldId + " to replace");
         }
         var renamed = old.renamed(newId);
+        membersChanged();
         members.put(newId, renamed);
         staticMembers.put(instanceId, newId);
         if (isLeader(oldId)) {
@@ -206,6 +255,7 @@ final class Group {
     }
 
     void addPending(String memberId) {
+        membersChanged();
         pendingJoins.add(memberId);
     }
 

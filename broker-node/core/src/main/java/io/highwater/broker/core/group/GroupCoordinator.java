@@ -1,5 +1,6 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
@@ -31,7 +32,7 @@ public final class GroupCoordinator {
     private static final GroupTimer OFFSET_EXPIRY = new GroupTimer.OffsetExpiry();
 
     private final GroupSettings settings;
-    private final Groups groups = new Groups();
+    private final Groups groups;
     private final Outbox outbox = new Outbox();
     private final Timers timers = new Timers(outbox);
     private final Rebalance rebalance;
@@ -41,9 +42,16 @@ public final class GroupCoordinator {
     private final OffsetCommits commits;
     private final OffsetRemovals removals;
 
-    /// @param random source of the random part of member ids
+    /// With memory without a bound.
     public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
+        this(settings, Budget.unlimited(), random);
+    }
+
+    /// @param memory for groups, members and offsets; what does not fit gets `COORDINATOR_NOT_AVAILABLE`
+    /// @param random source of the random part of member ids
+    public GroupCoordinator(GroupSettings settings, Budget memory, RandomGenerator random) {
         this.settings = settings;
+        this.groups = new Groups(memory);
         this.rebalance = new Rebalance(settings, outbox, timers);
         this.joins = new JoinRequests(settings, random, groups, rebalance, outbox);
         this.syncs = new SyncRequests(groups, rebalance, outbox);
@@ -57,25 +65,25 @@ public final class GroupCoordinator {
     /// JoinGroup: answered at once when refused or nothing changes, else when the joining phase ends.
     public List<GroupEffect> onJoinGroup(JoinGroupRequest request, RequestContext context, long nowMs) {
         joins.on(request, context, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// SyncGroup: answered when the leader's assignment has been written.
     public List<GroupEffect> onSyncGroup(SyncGroupRequest request, RequestContext context, long nowMs) {
         syncs.on(request, context);
-        return outbox.drain();
+        return effects();
     }
 
     /// Heartbeat: answered at once.
     public List<GroupEffect> onHeartbeat(HeartbeatRequest request, RequestContext context, long nowMs) {
         members.onHeartbeat(request, context, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// LeaveGroup: answered at once, or after the last member's leaving has been written.
     public List<GroupEffect> onLeaveGroup(LeaveGroupRequest request, RequestContext context, long nowMs) {
         members.onLeaveGroup(request, context, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// OffsetCommit: answered when the offsets have been written. The host has checked that the partitions exist.
@@ -88,19 +96,19 @@ public final class GroupCoordinator {
     public List<GroupEffect> onTxnOffsetCommit(
             OffsetCommitRequest request, ProducerIdAndEpoch producer, RequestContext context, long nowMs) {
         commits.on(request, producer, context, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// DeleteGroups, with the groups of this coordinator only.
     public List<GroupEffect> onDeleteGroups(DeleteGroupsRequest request, RequestContext context, long nowMs) {
         removals.onDeleteGroups(request, context);
-        return outbox.drain();
+        return effects();
     }
 
     /// OffsetDelete. The host has checked that the partitions exist.
     public List<GroupEffect> onOffsetDelete(OffsetDeleteRequest request, RequestContext context, long nowMs) {
         removals.onOffsetDelete(request, context);
-        return outbox.drain();
+        return effects();
     }
 
     // ---- reads
@@ -130,7 +138,7 @@ public final class GroupCoordinator {
         if (timers.isDue(timer, nowMs)) {
             due(timer, nowMs);
         }
-        return outbox.drain();
+        return effects();
     }
 
     private void due(GroupTimer timer, long nowMs) {
@@ -151,24 +159,25 @@ public final class GroupCoordinator {
     /// The append is durable.
     public List<GroupEffect> onAppended(long appendId, long nowMs) {
         outbox.complete(appendId, ErrorCode.NONE, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// The append did not happen; `error` says why, in the words of the log.
     public List<GroupEffect> onAppendFailed(long appendId, ErrorCode error, long nowMs) {
         outbox.complete(appendId, error, nowMs);
-        return outbox.drain();
+        return effects();
     }
 
     /// The partition has a marker of this producer. Reported in the order of the log, also while it is replayed.
     public void onTransactionEnded(long producerId, boolean commits) {
         groups.endTransaction(producerId, commits);
+        groups.weigh();
     }
 
     /// These topics were deleted; their offsets go too.
     public List<GroupEffect> onTopicsDeleted(List<String> topics, long nowMs) {
         removals.onTopicsDeleted(topics);
-        return outbox.drain();
+        return effects();
     }
 
     // ---- loading and resigning
@@ -181,6 +190,7 @@ public final class GroupCoordinator {
     /// Folds one record of a producer's transaction.
     public void replay(GroupRecord record, long producerId) {
         Replay.apply(groups, record, producerId);
+        groups.weigh();
     }
 
     /// The whole partition has been replayed. Members get a fresh session, so that the time without a coordinator
@@ -195,7 +205,7 @@ public final class GroupCoordinator {
             }
         }
         timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
-        return outbox.drain();
+        return effects();
     }
 
     /// The partition is led elsewhere now. Waiting clients are sent there; the coordinator is empty afterwards and
@@ -215,8 +225,13 @@ public final class GroupCoordinator {
         timers.cancelAll();
         groups.clear();
         outbox.forgetAppends();
-        return outbox.drain().stream()
+        return effects().stream()
                 .filter(effect -> effect instanceof GroupEffect.Reply || effect instanceof GroupEffect.CancelTimer)
                 .toList();
+    }
+
+    private List<GroupEffect> effects() {
+        groups.weigh();
+        return outbox.drain();
     }
 }

@@ -7,6 +7,8 @@ import io.highwater.broker.protocol.message.ListGroupsResponse.ListedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What tools see of the groups.
 final class GroupReads {
@@ -18,13 +20,14 @@ final class GroupReads {
     private GroupReads() {}
 
     static List<ListedGroup> list(Groups groups, List<String> states, List<String> types) {
-        if (!types.isEmpty() && !containsIgnoringCase(types, CLASSIC)) {
+        if (!types.isEmpty() && !plain(types).contains(CLASSIC)) {
             return List.of();
         }
+        var wanted = plain(states);
         var listed = new ArrayList<ListedGroup>();
         for (var group : groups.all()) {
             var state = group.state().displayName();
-            if (states.isEmpty() || containsIgnoringCase(states, state)) {
+            if (states.isEmpty() || wanted.contains(state.toLowerCase(Locale.ROOT))) {
                 listed.add(new ListedGroup()
                         .groupId(group.id())
                         .protocolType(group.protocolType().orElse(""))
@@ -35,9 +38,8 @@ final class GroupReads {
         return listed;
     }
 
-    private static boolean containsIgnoringCase(List<String> filter, String name) {
-        return filter.stream()
-                .anyMatch(wanted -> wanted.trim().toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT)));
+    private static Set<String> plain(List<String> filter) {
+        return filter.stream().map(name -> name.trim().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
     static DescribedGroup describe(Groups groups, String groupId, short version) {
@@ -69,6 +71,6 @@ final class GroupReads {
         return version < UNKNOWN_IS_AN_ERROR
                 ? dead
                 : dead.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
-                        .errorMessage("There is no group '%s'. Check its name, or list the groups.".formatted(groupId));
+                        .errorMessage("Group %s not found.".formatted(groupId));
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -9,5 +10,15 @@ import org.jspecify.annotations.Nullable;
 /// @param keyType      the number in front of the key that says which kind of record it is
 /// @param value        a generated `…Value` message, or null for a tombstone
 /// @param valueVersion version in which the value is written, in front of the value
+/// @param owner        the user that the group belongs to; it is no part of key and value
 public record GroupRecord(
-        Message key, short keyType, @Nullable Message value, short valueVersion) {}
+        Message key, short keyType, @Nullable Message value, short valueVersion, String owner) {
+    /// Without a known owner.
+    public GroupRecord(Message key, short keyType, @Nullable Message value, short valueVersion) {
+        this(key, keyType, value, valueVersion, Budget.ANONYMOUS);
+    }
+
+    public GroupRecord ownedBy(String user) {
+        return new GroupRecord(key, keyType, value, valueVersion, user);
+    }
+}

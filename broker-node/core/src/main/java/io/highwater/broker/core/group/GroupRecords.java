@@ -40,7 +40,7 @@ final class GroupRecords {
                 .leader(group.leader().orElse(null))
                 .currentStateTimestamp(group.stateSinceMs())
                 .members(members);
-        return new GroupRecord(metadataKey(group.id()), GROUP_METADATA, value, GROUP_METADATA_VERSION);
+        return new GroupRecord(metadataKey(group.id()), GROUP_METADATA, value, GROUP_METADATA_VERSION, group.owner());
     }
 
     static GroupRecord metadataTombstone(String groupId) {

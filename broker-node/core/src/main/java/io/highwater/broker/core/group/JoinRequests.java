@@ -24,6 +24,12 @@ final class JoinRequests {
     /// that Apache Kafka writes by default.
     private static final long MAX_METADATA_SIZE = 8 * 1024 * 1024;
 
+    /// Clients name a handful. Each is compared with those of all other members.
+    private static final int MAX_PROTOCOLS = 100;
+
+    /// Of a client's id, so much goes into the id of its member, which must fit into a string of the protocol.
+    private static final int MAX_PREFIX_LENGTH = 1_000;
+
     private static final String NO_MEMBER = "";
 
     private final GroupSettings settings;
@@ -50,6 +56,7 @@ final class JoinRequests {
             refuse(request.memberId(), ErrorCode.INVALID_SESSION_TIMEOUT, context);
         } else if (isUnknown(request) || groups.find(request.groupId()).isPresent()) {
             var group = groups.findOrCreate(request.groupId(), nowMs);
+            group.adopt(context.user());
             admit(group, request, context, nowMs);
             groups.removeIfUnused(group);
         } else {
@@ -62,8 +69,11 @@ final class JoinRequests {
             turnAway(group, request, context, nowMs);
         } else if (group.isDead()) {
             refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
-        } else if (!group.supports(request.protocolType(), request.protocols())) {
+        } else if (request.protocols().size() > MAX_PROTOCOLS
+                || !group.supports(request.protocolType(), request.protocols())) {
             refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, context);
+        } else if (!groups.mayGrow(group, growth(group, request, context))) {
+            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
         } else if (isUnknown(request)) {
             welcomeStranger(group, request, context, nowMs);
         } else if (group.isPending(request.memberId())) {
@@ -71,6 +81,13 @@ final class JoinRequests {
         } else {
             rejoin(group, request, context, nowMs);
         }
+    }
+
+    /// In bytes; nothing for a member that comes again as it was.
+    private static long growth(Group group, JoinGroupRequest request, RequestContext context) {
+        var known = group.member(group.staticMember(request.groupInstanceId()).orElse(request.memberId()));
+        return Member.joining(request.memberId(), request, context).bytes()
+                - known.map(Member::bytes).orElse(0L);
     }
 
     private boolean hasRoomFor(Group group, JoinGroupRequest request) {
@@ -110,7 +127,7 @@ final class JoinRequests {
 
     private void welcomeStranger(Group group, JoinGroupRequest request, RequestContext context, long nowMs) {
         var instanceId = request.groupInstanceId();
-        var memberId = (instanceId == null ? context.clientId() : instanceId) + "-" + randomId();
+        var memberId = prefix(instanceId == null ? context.clientId() : instanceId) + "-" + randomId();
         var former = group.staticMember(instanceId);
         if (former.isPresent()) {
             replace(group, former.get(), memberId, request, context, nowMs);
@@ -136,6 +153,12 @@ final class JoinRequests {
         group.add(member, request.protocolType());
         rebalance.startSession(group, memberId, settings.newMemberJoinTimeoutMs(), nowMs);
         rebalance.startOrAdvance(group, nowMs);
+    }
+
+    private static String prefix(String name) {
+        return name.codePointCount(0, name.length()) <= MAX_PREFIX_LENGTH
+                ? name
+                : name.substring(0, name.offsetByCodePoints(0, MAX_PREFIX_LENGTH));
     }
 
     private String randomId() {
@@ -182,6 +205,7 @@ final class JoinRequests {
 
     private void update(Group group, Member member, JoinGroupRequest request, RequestContext context, long nowMs) {
         update(member, request, context);
+        group.membersChanged();
         rebalance.startOrAdvance(group, nowMs);
     }
 

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 final class Member {
     static final byte[] NO_ASSIGNMENT = new byte[0];
 
+    /// What a member takes on the heap with its timer, without its texts and protocols.
+    private static final int BYTES = 600;
+
+    private static final int PROTOCOL_BYTES = 100;
+
     private final String id;
     private final @Nullable String instanceId;
     private final String clientId;
@@ -102,6 +107,21 @@ final class Member {
         return protocols.stream()
                 .mapToLong(protocol -> protocol.name().length() + protocol.metadata().length)
                 .sum();
+    }
+
+    /// About what it takes on the heap.
+    long bytes() {
+        long characters = id.length() + clientId.length() + (instanceId == null ? 0 : instanceId.length());
+        return BYTES
+                + 2 * characters
+                + (long) PROTOCOL_BYTES * protocols.size()
+                + metadataSize(protocols)
+                + assignment.length;
+    }
+
+    /// As [#bytes], of a member that has nothing but its id yet.
+    static long pendingBytes(String id) {
+        return BYTES + 2L * id.length();
     }
 
     /// True while the coordinator owes the member an answer: a missing heartbeat does not count then. This does not

@@ -11,7 +11,7 @@ import io.highwater.broker.protocol.message.OffsetCommitRequest.OffsetCommitRequ
 import io.highwater.broker.protocol.message.OffsetCommitResponse;
 import io.highwater.broker.protocol.message.OffsetCommitResponse.OffsetCommitResponsePartition;
 import io.highwater.broker.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /// Takes commits of offsets from members, and from simple consumers and tools that are no members.
@@ -53,6 +53,7 @@ final class OffsetCommits {
         }
         // A commit without a member creates the group: that is how tools set offsets before the first consumer.
         var group = groups.findOrCreate(request.groupId(), nowMs);
+        group.adopt(context.user());
         var isTransactional = !producer.equals(ProducerIdAndEpoch.NONE);
         var error = check(group, request, isTransactional);
         if (error == ErrorCode.NONE) {
@@ -102,24 +103,36 @@ final class OffsetCommits {
 
     private void commit(
             Group group, OffsetCommitRequest request, ProducerIdAndEpoch producer, RequestContext context, long nowMs) {
-        var accepted = new ArrayList<Commit>();
+        var newest = new LinkedHashMap<TopicPartition, Commit>();
         var response = new OffsetCommitResponse();
         for (var topic : request.topics()) {
             var result = topicResult(topic);
             for (var partition : topic.partitions()) {
                 var error = isTooLong(partition) ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
                 if (error == ErrorCode.NONE) {
-                    accepted.add(Commit.of(request, topic, partition, nowMs));
+                    var commit = Commit.of(request, topic, partition, nowMs);
+                    newest.put(commit.partition(), commit);
                 }
                 result.partitions().add(partitionResult(partition, error));
             }
             response.topics().add(result);
         }
+        var accepted = List.copyOf(newest.values());
         if (accepted.isEmpty() || (producer.equals(ProducerIdAndEpoch.NONE) && changeNothing(group, accepted))) {
             outbox.reply(context.token(), response);
-        } else {
+        } else if (groups.mayGrow(group, growth(group, accepted))) {
             store(group, accepted, producer, request, response, context);
+        } else {
+            outbox.reply(context.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
         }
+    }
+
+    private static long growth(Group group, List<Commit> commits) {
+        long bytes = 0;
+        for (var commit : commits) {
+            bytes += group.offsets().growth(commit.partition(), commit.offset());
+        }
+        return bytes;
     }
 
     private boolean changeNothing(Group group, List<Commit> commits) {
@@ -180,7 +193,8 @@ final class OffsetCommits {
         }
 
         GroupRecord record(Group group) {
-            return GroupRecords.offset(group.id(), partition.topic(), partition.partition(), offset);
+            return GroupRecords.offset(group.id(), partition.topic(), partition.partition(), offset)
+                    .ownedBy(group.owner());
         }
     }
 

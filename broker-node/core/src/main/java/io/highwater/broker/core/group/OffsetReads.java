@@ -14,7 +14,7 @@ import java.util.Optional;
 /// consumer without an offset would start from the beginning.
 final class OffsetReads {
     private static final long NO_OFFSET = -1;
-    private static final Offsets NONE = new Offsets();
+    private static final Offsets NONE = new Offsets("", () -> {});
 
     private OffsetReads() {}
 

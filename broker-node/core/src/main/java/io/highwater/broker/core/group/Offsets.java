@@ -15,12 +15,63 @@ import java.util.TreeMap;
 /// The committed offsets of one group, those that wait for the end of a transaction, and which partitions have commits
 /// on their way to the log.
 final class Offsets {
+    /// What an offset takes on the heap without its note.
+    private static final int OFFSET_BYTES = 160;
+
+    private static final int ORDINARY_ID_LENGTH = 250;
+
     private final TreeMap<String, TreeMap<Integer, CommittedOffset>> committed = new TreeMap<>();
     private final Map<TopicPartition, Integer> commitsInFlight = new HashMap<>();
 
     /// Offsets of open transactions: for each partition by producer id, in the order of the log. The newest record of a
     /// partition counts, as in compaction. So an offset that takes effect replaces the values that wait before it.
     private final Map<TopicPartition, LinkedHashMap<Long, CommittedOffset>> pending = new HashMap<>();
+
+    private final long bytesEach;
+    private final Runnable onResize;
+    private long bytes;
+
+    /// @param onResize hears that [#bytes] has changed
+    Offsets(String groupId, Runnable onResize) {
+        // The record of each offset repeats the id, and all of them may have to fit into one batch.
+        this.bytesEach = OFFSET_BYTES + (groupId.length() > ORDINARY_ID_LENGTH ? 8L * groupId.length() : 0);
+        this.onResize = onResize;
+    }
+
+    /// About what they take on the heap.
+    long bytes() {
+        return bytes;
+    }
+
+    /// By how much [#bytes] would grow with this offset. Not at all when it only moves on, also in a transaction.
+    long growth(TopicPartition id, CommittedOffset offset) {
+        return Math.max(
+                0,
+                bytes(offset)
+                        - find(id.topic(), id.partition()).map(this::bytes).orElse(0L));
+    }
+
+    private long bytes(CommittedOffset offset) {
+        return bytesEach + 2L * offset.metadata().length();
+    }
+
+    private long bytes(TopicPartition id) {
+        long sum = find(id.topic(), id.partition()).map(this::bytes).orElse(0L);
+        var waiting = pending.get(id);
+        return waiting == null
+                ? sum
+                : sum + waiting.values().stream().mapToLong(this::bytes).sum();
+    }
+
+    private void change(TopicPartition id, Runnable change) {
+        long before = bytes(id);
+        change.run();
+        long growth = bytes(id) - before;
+        if (growth != 0) {
+            bytes += growth;
+            onResize.run();
+        }
+    }
 
     Optional<CommittedOffset> find(String topic, int partition) {
         var partitions = committed.get(topic);
@@ -29,11 +80,13 @@ final class Offsets {
 
     void put(String topic, int partition, CommittedOffset offset) {
         var id = new TopicPartition(topic, partition);
-        set(id, offset);
-        var waiting = pending.get(id);
-        if (waiting != null) {
-            waiting.replaceAll((_, _) -> offset);
-        }
+        change(id, () -> {
+            set(id, offset);
+            var waiting = pending.get(id);
+            if (waiting != null) {
+                waiting.replaceAll((_, _) -> offset);
+            }
+        });
     }
 
     private void set(TopicPartition id, CommittedOffset offset) {
@@ -41,11 +94,18 @@ final class Offsets {
     }
 
     void putPending(long producerId, TopicPartition partition, CommittedOffset offset) {
-        pending.computeIfAbsent(partition, _ -> new LinkedHashMap<>()).putLast(producerId, offset);
+        change(
+                partition,
+                () -> pending.computeIfAbsent(partition, _ -> new LinkedHashMap<>())
+                        .putLast(producerId, offset));
     }
 
     /// The transaction of a pending offset has ended. Without effect when the offset was deleted meanwhile.
     void settle(long producerId, TopicPartition partition, boolean commits) {
+        change(partition, () -> endPending(producerId, partition, commits));
+    }
+
+    private void endPending(long producerId, TopicPartition partition, boolean commits) {
         var waiting = pending.get(partition);
         var offset = waiting == null ? null : waiting.get(producerId);
         if (waiting == null || offset == null) {
@@ -64,14 +124,14 @@ final class Offsets {
     }
 
     void remove(String topic, int partition) {
-        pending.remove(new TopicPartition(topic, partition));
-        var partitions = committed.get(topic);
-        if (partitions != null) {
-            partitions.remove(partition);
-            if (partitions.isEmpty()) {
-                committed.remove(topic);
-            }
-        }
+        var id = new TopicPartition(topic, partition);
+        change(id, () -> {
+            pending.remove(id);
+            committed.computeIfPresent(topic, (_, partitions) -> {
+                partitions.remove(partition);
+                return partitions.isEmpty() ? null : partitions;
+            });
+        });
     }
 
     void commitStarted(TopicPartition partition) {

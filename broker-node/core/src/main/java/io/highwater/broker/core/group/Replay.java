@@ -19,15 +19,16 @@ final class Replay {
 
     static void apply(Groups groups, GroupRecord record, long producerId) {
         switch (record.key()) {
-            case OffsetCommitKey key -> offset(groups, key, (OffsetCommitValue) record.value(), producerId);
-            case GroupMetadataKey key -> metadata(groups, key, (GroupMetadataValue) record.value());
+            case OffsetCommitKey key -> offset(groups, key, record, producerId);
+            case GroupMetadataKey key -> metadata(groups, key, (GroupMetadataValue) record.value(), record.owner());
             default -> {} // Records of other kinds of groups are not ours to fold.
         }
     }
 
-    private static void offset(Groups groups, OffsetCommitKey key, @Nullable OffsetCommitValue value, long producerId) {
-        if (value != null) {
+    private static void offset(Groups groups, OffsetCommitKey key, GroupRecord record, long producerId) {
+        if (record.value() instanceof OffsetCommitValue value) {
             var group = groups.findOrCreate(key.group(), UNKNOWN_TIME);
+            group.adopt(record.owner());
             groups.putOffset(
                     group, new TopicPartition(key.topic(), key.partition()), CommittedOffset.of(value), producerId);
         } else {
@@ -38,12 +39,14 @@ final class Replay {
         }
     }
 
-    private static void metadata(Groups groups, GroupMetadataKey key, @Nullable GroupMetadataValue value) {
+    private static void metadata(
+            Groups groups, GroupMetadataKey key, @Nullable GroupMetadataValue value, String owner) {
         if (value == null) {
             groups.remove(key.group());
             return;
         }
         var group = groups.findOrCreate(key.group(), UNKNOWN_TIME);
+        group.adopt(owner);
         List.copyOf(group.members()).forEach(member -> group.remove(member.id()));
         for (var member : value.members()) {
             group.add(member(member, value), value.protocolType());

@@ -74,13 +74,31 @@ final class SyncRequests {
     private void sync(Group group, Member member, SyncGroupRequest request, RequestContext context) {
         switch (group.state()) {
             case PreparingRebalance _ -> refuse(ErrorCode.REBALANCE_IN_PROGRESS, context);
-            case CompletingRebalance completing -> await(group, member, completing, request, context);
+            case CompletingRebalance completing -> {
+                if (groups.mayGrow(group, growth(group, request))) {
+                    await(group, member, completing, request, context);
+                } else {
+                    refuse(ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
+                }
+            }
             case Stable _ -> {
                 rebalance.syncArrived(group, member);
                 outbox.reply(context.token(), rebalance.assignmentOf(group, member));
             }
             case Empty _, Dead _ -> refuse(ErrorCode.UNKNOWN_MEMBER_ID, context);
         }
+    }
+
+    /// By how many bytes the assignments are larger than those of the generation before.
+    private static long growth(Group group, SyncGroupRequest request) {
+        return request.assignments().isEmpty()
+                ? 0
+                : request.assignments().stream()
+                                .mapToLong(one -> one.assignment().length)
+                                .sum()
+                        - group.members().stream()
+                                .mapToLong(member -> member.assignment().length)
+                                .sum();
     }
 
     private void await(

@@ -1,11 +1,13 @@
 package io.highwater.broker.core.quota;
 
+import io.highwater.broker.core.limit.Budget;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The meters of clients with a quota. Clients choose their names, so there could be any number:
-/// a client that has been quiet for long enough is forgotten when room is needed.
+/// The meters of clients with a quota. Clients choose their names, so there could be any number: a client that has
+/// been quiet for long enough is forgotten when room is needed, and the others are bounded by a budget.
 ///
 /// Thread-safety: none; has one owner.
 ///
@@ -14,33 +16,74 @@ import java.util.function.Supplier;
 public final class Meters<K, M extends Meter> {
     private static final int ROOM = 1_024;
 
-    private final Map<K, M> meters = new HashMap<>();
-    private final Supplier<M> newMeter;
-    private int tidyAt = ROOM;
+    /// What a meter takes on the heap without the characters of its key.
+    private static final int METER_BYTES = 400;
 
+    private static final long MIN_MS_BETWEEN_SEARCHES = 1_000;
+
+    private final Map<K, Entry<M>> meters = new HashMap<>();
+    private final Supplier<M> newMeter;
+    private final Budget budget;
+    private int tidyAt = ROOM;
+    private long nextSearchMs = Long.MIN_VALUE;
+
+    private record Entry<M>(M meter, String owner, long bytes) {}
+
+    /// Without a bound.
     public Meters(Supplier<M> newMeter) {
-        this.newMeter = newMeter;
+        this(newMeter, Budget.unlimited());
     }
 
-    /// The meter of `key`, a new one if there is none.
+    public Meters(Supplier<M> newMeter, Budget budget) {
+        this.newMeter = newMeter;
+        this.budget = budget;
+    }
+
+    /// The meter of `key`, a new one if there is none. For keys that clients do not choose.
     public M of(K key, long nowMs) {
         var known = meters.get(key);
+        return known == null ? create(key, Budget.ANONYMOUS, 0, nowMs) : known.meter();
+    }
+
+    /// As above, for a key that `owner` has chosen. Empty when that user has no room for another meter.
+    ///
+    /// @param keyLength in characters
+    public Optional<M> of(K key, String owner, int keyLength, long nowMs) {
+        var known = meters.get(key);
         if (known != null) {
-            return known;
+            return Optional.of(known.meter());
         }
-        if (meters.size() >= tidyAt) {
-            meters.values().removeIf(meter -> meter.isForgettable(nowMs));
-            // Twice the number that is left, so that the cost of the clean-up is the same for each new
-            // client.
-            tidyAt = Math.max(ROOM, 2 * meters.size());
+        long bytes = METER_BYTES + 2L * keyLength;
+        if (!budget.hasRoom(owner, bytes) && nowMs >= nextSearchMs) {
+            nextSearchMs = nowMs + MIN_MS_BETWEEN_SEARCHES;
+            tidy(nowMs);
         }
-        var created = newMeter.get();
-        meters.put(key, created);
-        return created;
+        return budget.tryTake(owner, bytes) ? Optional.of(create(key, owner, bytes, nowMs)) : Optional.empty();
     }
 
     /// How many are remembered.
     public int size() {
         return meters.size();
+    }
+
+    private M create(K key, String owner, long bytes, long nowMs) {
+        if (meters.size() >= tidyAt) {
+            tidy(nowMs);
+        }
+        var created = newMeter.get();
+        meters.put(key, new Entry<>(created, owner, bytes));
+        return created;
+    }
+
+    private void tidy(long nowMs) {
+        for (var all = meters.values().iterator(); all.hasNext(); ) {
+            var entry = all.next();
+            if (entry.meter().isForgettable(nowMs)) {
+                all.remove();
+                budget.add(entry.owner(), -entry.bytes());
+            }
+        }
+        // Twice the number that is left, so that the cost of the clean-up is the same for each new client.
+        tidyAt = Math.max(ROOM, 2 * meters.size());
     }
 }

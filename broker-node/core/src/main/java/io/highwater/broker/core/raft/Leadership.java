@@ -13,6 +13,9 @@ public final class Leadership {
     /// An observer that has not fetched for this time is forgotten.
     private static final long OBSERVER_MEMORY_MS = 300_000;
 
+    /// Further observers are served, but not remembered.
+    private static final int MAX_REPLICAS = 1_000;
+
     private final int self;
     private final int epoch;
     private final long startOffset;
@@ -78,6 +81,12 @@ public final class Leadership {
 
     /// A replica fetches from `offset` on, so it has all records before it.
     void fetched(ReplicaKey replica, long offset, long leaderEnd, long nowMs) {
+        progress.values()
+                .removeIf(
+                        other -> !voters.contains(other.replica()) && other.lastFetchMs() < nowMs - OBSERVER_MEMORY_MS);
+        if (progress.size() >= MAX_REPLICAS && !progress.containsKey(replica.id()) && !voters.contains(replica)) {
+            return;
+        }
         Progress before = progress.getOrDefault(replica.id(), Progress.unknown(replica));
         progress.put(replica.id(), before.fetched(replica, offset, leaderEnd, nowMs));
         if (before.lastFetchMs() >= 0) {
@@ -87,9 +96,6 @@ public final class Leadership {
             // The leader alone may be the majority, and it is never silent.
             quorumDeadlineMs = Math.min(lastMajorityMs(), nowMs) + patienceMs();
         }
-        progress.values()
-                .removeIf(
-                        other -> !voters.contains(other.replica()) && other.lastFetchMs() < nowMs - OBSERVER_MEMORY_MS);
     }
 
     private boolean hasMajoritySince(long sinceMs) {

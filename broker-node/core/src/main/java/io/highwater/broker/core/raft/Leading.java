@@ -10,6 +10,9 @@ final class Leading {
     /// Instead of a token: no client has asked for the change.
     private static final long NO_CLIENT = -1;
 
+    private static final int MAX_ENDPOINTS = 16;
+    private static final int MAX_ENDPOINT_LENGTH = 512;
+
     private final LocalReplica replica;
     private final Leadership leadership;
     private final RaftSettings settings;
@@ -150,6 +153,8 @@ final class Leading {
             return;
         }
         switch (change) {
+            case VoterChange.Add(Voter voter) when !isReachable(voter) -> refuseAddresses(token);
+            case VoterChange.Update(Voter voter) when !isReachable(voter) -> refuseAddresses(token);
             case VoterChange.Add(Voter voter) -> add(token, voter, nowMs);
             case VoterChange.Remove(ReplicaKey voter) -> remove(token, voter);
             case VoterChange.Update(Voter voter) -> update(token, voter);
@@ -222,6 +227,21 @@ final class Leading {
             return;
         }
         change(token, replica.voters().with(voter));
+    }
+
+    private static boolean isReachable(Voter voter) {
+        return !voter.endpoints().isEmpty()
+                && voter.endpoints().size() <= MAX_ENDPOINTS
+                && voter.endpoints().stream()
+                        .allMatch(place ->
+                                place.listener().length() + place.host().length() <= MAX_ENDPOINT_LENGTH);
+    }
+
+    private void refuseAddresses(long token) {
+        refuse(
+                token,
+                ErrorCode.INVALID_REQUEST,
+                "a voter needs 1 to %s listeners with ordinary names".formatted(MAX_ENDPOINTS));
     }
 
     private void refuse(long token, ErrorCode error, String message) {

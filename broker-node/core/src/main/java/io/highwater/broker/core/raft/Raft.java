@@ -19,6 +19,10 @@ public final class Raft {
     /// Eight times the configured waits are enough for any machine that still works.
     private static final int MOST_DOUBLINGS = 3;
 
+    /// Up to here a request may name any epoch, beyond it only the next. Epochs never go back, so one request with the
+    /// greatest would end all elections. A replica that is really behind learns the epoch from answers.
+    private static final int LAST_EPOCH_TO_LEAP_TO = Integer.MAX_VALUE / 2;
+
     private final ReplicaKey self;
     private final LocalReplica replica;
     private final RaftSettings settings;
@@ -191,6 +195,10 @@ public final class Raft {
     // What others ask
 
     private void onAsked(long token, RaftRequest request, long nowMs) {
+        if (!isPossible(request)) {
+            fail(token, ErrorCode.INVALID_REQUEST);
+            return;
+        }
         switch (request) {
             case RaftRequest.Vote vote -> onVote(token, vote, nowMs);
             case RaftRequest.BeginEpoch begin -> onBeginEpoch(token, begin, nowMs);
@@ -200,6 +208,25 @@ public final class Raft {
             case RaftRequest.FetchSnapshot fetch ->
                 leadingFor(token, fetch).ifPresent(leading -> leading.onFetchSnapshot(token, fetch, nowMs));
         }
+    }
+
+    /// Whether a replica that follows the protocol could have sent it.
+    private boolean isPossible(RaftRequest request) {
+        if (request.epoch() > Math.max(LAST_EPOCH_TO_LEAP_TO, election.epoch() + 1L)) {
+            return false;
+        }
+        return switch (request) {
+            case RaftRequest.Vote vote -> vote.candidate().id() >= 0;
+            case RaftRequest.BeginEpoch(int epoch, int leaderId) -> mayLead(leaderId, epoch);
+            case RaftRequest.EndEpoch(int epoch, int leaderId, var _) -> mayLead(leaderId, epoch);
+            case RaftRequest.Fetch fetch -> fetch.offset() >= 0;
+            case RaftRequest.FetchSnapshot fetch -> fetch.position() >= 0;
+        };
+    }
+
+    private boolean mayLead(int other, int epoch) {
+        boolean isTaken = epoch == election.epoch() && election.leaderId().isPresent() && !election.isLedBy(other);
+        return other >= 0 && other != self.id() && !isTaken;
     }
 
     private void onVote(long token, RaftRequest.Vote vote, long nowMs) {
@@ -298,6 +325,9 @@ public final class Raft {
 
     private void onAnswered(int node, RaftRequest request, RaftResponse response, long nowMs) {
         learn(response.epoch(), response.leaderId(), nowMs);
+        if (response.epoch() == election.epoch() && response.leaderId().equals(OptionalInt.of(node))) {
+            believe(node, nowMs);
+        }
         if (request.epoch() != election.epoch() || response.epoch() != election.epoch()) {
             return; // About an epoch that is over.
         }
@@ -381,17 +411,20 @@ public final class Raft {
             elect(Election.of(epoch));
             role = new Role.Unattached(nowMs + electionTimeoutMs());
         }
-        if (epoch < election.epoch() || leaderId.isEmpty()) {
-            return;
+        if (epoch == election.epoch()
+                && election.leaderId().isEmpty()
+                && leaderId.isPresent()
+                && leaderId.getAsInt() != self.id()) {
+            follow(leaderId.getAsInt(), nowMs);
         }
-        int leader = leaderId.getAsInt();
-        if (election.leaderId().isEmpty()) {
-            if (leader != self.id()) {
-                follow(leader, nowMs);
-            }
-        } else if (!election.isLedBy(leader)) {
-            throw new InvariantViolation(
-                    "both %s and %s lead epoch %s".formatted(election.leaderId().getAsInt(), leader, epoch));
+    }
+
+    /// A node answers that it leads this epoch. That counts more than a request that has named another: any client
+    /// of the listener may have sent it.
+    private void believe(int leaderId, long nowMs) {
+        if (!election.isLedBy(leaderId) && !election.isLedBy(self.id()) && leaderId != self.id()) {
+            becomeUnattached(nowMs);
+            follow(leaderId, nowMs);
         }
     }
 

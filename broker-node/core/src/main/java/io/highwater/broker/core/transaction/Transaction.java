@@ -1,9 +1,11 @@
 package io.highwater.broker.core.transaction;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.DescribeTransactionsResponse;
+import io.highwater.broker.protocol.message.ListTransactionsResponse;
 import io.highwater.broker.protocol.transaction.TransactionLogValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,12 +16,19 @@ import java.util.Set;
 /// One transactional id: the producer that holds it, and its current or last transaction. It carries out transitions;
 /// [TransactionCoordinator] decides which are allowed.
 final class Transaction {
+    /// How many [#numbers] there are.
+    static final int NUMBERS = 9;
+
     private static final short NONE = -1;
 
     /// The highest epoch that a client gets. The one above it is left for the marker that fences it.
     private static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
     private final String id;
+
+    /// The user whose share of the table it takes.
+    private String owner;
+
     private ProducerIdAndEpoch producer;
     private TransactionState state = TransactionState.EMPTY;
     private TransactionVersion version = TransactionVersion.V1;
@@ -37,14 +46,16 @@ final class Transaction {
     private short previousEpoch = NONE;
 
     /// An id that no producer has held yet.
-    Transaction(String id, long producerId) {
+    Transaction(String id, String owner, long producerId) {
         this.id = id;
+        this.owner = owner;
         this.producer = new ProducerIdAndEpoch(producerId, NONE);
     }
 
     /// As the log has it. Times from a clock that was ahead count from now, or they would delay the time-outs.
-    Transaction(String id, TransactionLogValue value, long nowMs) {
+    Transaction(String id, String owner, TransactionLogValue value, long nowMs) {
         this.id = id;
+        this.owner = owner;
         producer = new ProducerIdAndEpoch(value.producerId(), value.producerEpoch());
         state = TransactionState.of(value.transactionStatus());
         version = TransactionVersion.of(value.clientTransactionVersion());
@@ -61,7 +72,41 @@ final class Transaction {
         }
     }
 
+    /// From its [#numbers].
+    Transaction(String id, String owner, long[] numbers) {
+        this.id = id;
+        this.owner = owner;
+        producer = new ProducerIdAndEpoch(numbers[0], (short) numbers[1]);
+        updateMs = numbers[2];
+        startMs = numbers[3] == Long.MIN_VALUE ? NONE : updateMs - numbers[3];
+        state = TransactionState.of((byte) numbers[4]);
+        previousEpoch = (short) numbers[5];
+        version = TransactionVersion.of((int) numbers[6]);
+        timeoutMs = (int) numbers[7];
+        previousProducerId = numbers[8];
+    }
+
+    /// All that there is to know while no transaction is open, in a form that differs little from id to id.
+    long[] numbers() {
+        return new long[] {
+            producer.id(),
+            producer.epoch(),
+            updateMs,
+            startMs == NONE ? Long.MIN_VALUE : updateMs - startMs,
+            state.id(),
+            previousEpoch,
+            version.level(),
+            timeoutMs,
+            previousProducerId
+        };
+    }
+
     // ---- transitions
+
+    /// An id without a known owner goes to the first user that takes it.
+    void adopt(String user) {
+        owner = owner.equals(Budget.ANONYMOUS) ? user : owner;
+    }
 
     /// Gives the id to the next incarnation of its producer.
     ///
@@ -175,6 +220,10 @@ final class Transaction {
         return id;
     }
 
+    String owner() {
+        return owner;
+    }
+
     ProducerIdAndEpoch producer() {
         return producer;
     }
@@ -225,7 +274,15 @@ final class Transaction {
                         .transactionPartitions(state == TransactionState.EMPTY ? null : topics)
                         .transactionLastUpdateTimestampMs(updateMs)
                         .transactionStartTimestampMs(startMs)
-                        .clientTransactionVersion(version.level()));
+                        .clientTransactionVersion(version.level()),
+                owner);
+    }
+
+    ListTransactionsResponse.TransactionState listed() {
+        return new ListTransactionsResponse.TransactionState()
+                .transactionalId(id)
+                .producerId(producer.id())
+                .transactionState(state.label());
     }
 
     DescribeTransactionsResponse.TransactionState describe() {

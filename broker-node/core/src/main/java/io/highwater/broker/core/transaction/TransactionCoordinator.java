@@ -1,6 +1,8 @@
 package io.highwater.broker.core.transaction;
 
 import io.highwater.broker.core.InvariantViolation;
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Coordinates the transactional ids of one partition of `__transaction_state`.
 ///
@@ -17,7 +20,7 @@ import java.util.Optional;
 /// answer back until all records so far are committed. If an append fails, the host drops the coordinator and loads a
 /// new one from the log. So no transition is ever pending, and a decision need not wait for the record before it.
 ///
-/// Life: [#replay] every committed record of the partition, [#onLoaded], any inputs.
+/// Life: [#replay] every committed record of the partition, [#onLoaded], any inputs, [#close].
 ///
 /// Thread-safety: none; owned by the partition's shard.
 /// Source: KIP-98, KIP-360 (a producer bumps its own epoch), KIP-588 (fenced or timed out), KIP-890.
@@ -33,8 +36,15 @@ public final class TransactionCoordinator {
     public record Context(long nowMs, TransactionVersion version, long freshProducerId) {}
 
     public TransactionCoordinator(TransactionSettings settings) {
+        this(settings, Usage.UNWATCHED, Usage.UNWATCHED);
+    }
+
+    /// @param ids        hears of the memory of the ids
+    /// @param partitions hears of the memory of open transactions
+    public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions) {
         this.settings = settings;
-        this.table = new TransactionTable(settings.maxBytes());
+        this.table =
+                new TransactionTable(new Budget(settings.maxBytes(), ids), new Budget(settings.maxBytes(), partitions));
     }
 
     /// Whether the next epoch of this transactional id needs [Context#freshProducerId].
@@ -52,15 +62,21 @@ public final class TransactionCoordinator {
 
     // ---- InitProducerId
 
+    /// As below, for a client without a login.
+    public Grant initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs, Context context) {
+        return initProducerId(id, Budget.ANONYMOUS, current, timeoutMs, context);
+    }
+
     /// Gives the id to a producer and fences the one before. An ongoing transaction is aborted first; until that is
     /// complete the answer is `CONCURRENT_TRANSACTIONS`.
     ///
+    /// @param user    gets `COORDINATOR_NOT_AVAILABLE` for a new id while that user's share of the table is full
     /// @param current what the producer has used so far; [ProducerIdAndEpoch#NONE] for one that has just started
-    public Grant initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs, Context context) {
+    public Grant initProducerId(String id, String user, ProducerIdAndEpoch current, int timeoutMs, Context context) {
         var transaction = table.find(id);
         if (transaction == null) {
-            return table.makeRoom()
-                    ? handOver(new Transaction(id, context.freshProducerId()), false, timeoutMs, context)
+            return table.admits(user, id)
+                    ? handOver(new Transaction(id, user, context.freshProducerId()), user, false, timeoutMs, context)
                     : Grant.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
         if (transaction.state().isPrepared()) {
@@ -75,7 +91,7 @@ public final class TransactionCoordinator {
             return Grant.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
         if (isNew || current.equals(transaction.producer())) {
-            return handOver(transaction, !isNew, timeoutMs, context);
+            return handOver(transaction, user, !isNew, timeoutMs, context);
         }
         if (!transaction.wasBumpedFor(current.epoch())) {
             return Grant.refused(ErrorCode.PRODUCER_FENCED);
@@ -84,8 +100,9 @@ public final class TransactionCoordinator {
         return Grant.of(transaction.producer());
     }
 
-    private Grant handOver(Transaction transaction, boolean byHolder, int timeoutMs, Context context) {
+    private Grant handOver(Transaction transaction, String user, boolean byHolder, int timeoutMs, Context context) {
         table.change(transaction, context.nowMs(), () -> {
+            transaction.adopt(user);
             transaction.bumpEpoch(byHolder, context.freshProducerId());
             transaction.reset(timeoutMs);
         });
@@ -202,7 +219,7 @@ public final class TransactionCoordinator {
 
     /// The ids whose transactions have been ongoing for longer than their producers allowed.
     public List<String> timedOut(long nowMs) {
-        return table.all()
+        return table.open()
                 .filter(known -> known.hasTimedOut(nowMs))
                 .map(Transaction::id)
                 .toList();
@@ -222,10 +239,7 @@ public final class TransactionCoordinator {
 
     /// Forgets the ids that have not been used for [TransactionSettings#idExpirationMs].
     public void expireIds(long nowMs) {
-        table.all()
-                .filter(known -> known.isIdleSince(nowMs - settings.idExpirationMs()))
-                .toList()
-                .forEach(table::forget);
+        table.forgetIdleSince(nowMs - settings.idExpirationMs());
     }
 
     // ---- reads
@@ -240,15 +254,19 @@ public final class TransactionCoordinator {
         return Optional.ofNullable(table.find(id)).map(Transaction::describe);
     }
 
-    /// @param runningForMs only ids whose last transaction began longer ago; negative for all
+    /// All of [#stream].
     public List<ListTransactionsResponse.TransactionState> list(long runningForMs, long nowMs) {
-        return table.all()
-                .filter(known -> runningForMs < 0 || nowMs - known.startMs() > runningForMs)
-                .map(known -> new ListTransactionsResponse.TransactionState()
-                        .transactionalId(known.id())
-                        .producerId(known.producer().id())
-                        .transactionState(known.state().label()))
-                .toList();
+        return stream(runningForMs, nowMs).toList();
+    }
+
+    /// The ids of this moment. Any thread may read the stream, which takes memory only as it goes.
+    ///
+    /// @param runningForMs only ids whose last transaction began longer ago; negative for all
+    public Stream<ListTransactionsResponse.TransactionState> stream(long runningForMs, long nowMs) {
+        return table.all(known -> Optional.of(known)
+                        .filter(_ -> runningForMs < 0 || nowMs - known.startMs() > runningForMs)
+                        .map(Transaction::listed))
+                .flatMap(Optional::stream);
     }
 
     // ---- loading
@@ -260,6 +278,11 @@ public final class TransactionCoordinator {
 
     /// The whole partition has been replayed. Transactions whose end an earlier coordinator decided are finished.
     public void onLoaded() {
-        table.all().filter(known -> known.state().isPrepared()).forEach(this::askForMarkers);
+        table.open().filter(known -> known.state().isPrepared()).forEach(this::askForMarkers);
+    }
+
+    /// The coordinator is dropped: its memory does not count any more.
+    public void close() {
+        table.close();
     }
 }

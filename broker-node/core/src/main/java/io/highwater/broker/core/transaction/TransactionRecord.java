@@ -1,5 +1,6 @@
 package io.highwater.broker.core.transaction;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.transaction.TransactionLogKey;
 import io.highwater.broker.protocol.transaction.TransactionLogValue;
 import io.highwater.broker.protocol.wire.MessageReader;
@@ -16,11 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// @param value null when the id is forgotten
+/// @param owner the user that the id belongs to; it is no part of key and value
 public record TransactionRecord(
-        String transactionalId, @Nullable TransactionLogValue value) {
+        String transactionalId, @Nullable TransactionLogValue value, String owner) {
     private static final short KIND = 0;
     private static final short KEY_VERSION = 0;
     private static final short VALUE_VERSION = 1;
+
+    /// Without a known owner.
+    public TransactionRecord(String transactionalId, @Nullable TransactionLogValue value) {
+        this(transactionalId, value, Budget.ANONYMOUS);
+    }
+
+    public TransactionRecord ownedBy(String user) {
+        return new TransactionRecord(transactionalId, value, user);
+    }
 
     /// Empty for a kind of record that a later version may add.
     ///

@@ -1,46 +1,68 @@
 package io.highwater.broker.core.transaction;
 
+import io.highwater.broker.core.limit.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The transactional ids of one coordinator, in bounded memory. Every change leaves a record for the log.
+/// The transactional ids of one coordinator, in bounded memory. Every change leaves a record for the log. An id goes
+/// only when it expires; a full table refuses new ones.
 final class TransactionTable {
-    /// What an entry takes on the heap without the characters of its id.
+    /// What an id that is not packed takes on the heap without its characters.
     private static final int BYTES_PER_ID = 200;
 
     /// What a partition of an open transaction takes.
     private static final int BYTES_PER_PARTITION = 128;
 
-    private final long maxBytes;
+    /// So many ids stay unpacked between their transactions.
+    private static final int RECENT_IDS = 16;
+
+    private final Budget ids;
+    private final Budget partitions;
+    private final Map<String, Transaction> open = new LinkedHashMap<>();
 
     /// In the order of their last change.
-    private final LinkedHashMap<String, Transaction> byId = new LinkedHashMap<>();
+    private final SequencedMap<String, Transaction> recent = new LinkedHashMap<>();
 
+    private final IdleTransactions idle;
     private List<TransactionRecord> unwritten = new ArrayList<>();
-    private long idBytes;
-    private long partitions;
 
-    TransactionTable(long maxBytes) {
-        this.maxBytes = maxBytes;
+    /// @param ids        for all ids
+    /// @param partitions for what open transactions take beside
+    TransactionTable(Budget ids, Budget partitions) {
+        this.ids = ids;
+        this.partitions = partitions;
+        this.idle = new IdleTransactions(ids);
     }
 
     @Nullable
     Transaction find(String id) {
-        return byId.get(id);
+        var unpacked = open.getOrDefault(id, recent.get(id));
+        return unpacked == null ? idle.find(id) : unpacked;
     }
 
-    Stream<Transaction> all() {
-        return byId.values().stream();
+    /// Those with a transaction that still waits for markers.
+    Stream<Transaction> open() {
+        return open.values().stream();
+    }
+
+    /// What `view` makes of each id of this moment. Any thread may read the stream, which takes memory only as it goes.
+    <T> Stream<T> all(Function<Transaction, T> view) {
+        var unpacked = Stream.concat(open(), recent.values().stream()).map(view).toList();
+        return Stream.concat(unpacked.stream(), idle.all().map(view));
     }
 
     void replay(TransactionRecord record, long nowMs) {
         remove(record.transactionalId());
         var value = record.value();
         if (value != null) {
-            put(new Transaction(record.transactionalId(), value, nowMs));
+            put(new Transaction(record.transactionalId(), record.owner(), value, nowMs));
         }
     }
 
@@ -53,28 +75,32 @@ final class TransactionTable {
         unwritten.add(transaction.record());
     }
 
-    void forget(Transaction transaction) {
-        remove(transaction.id());
-        unwritten.add(new TransactionRecord(transaction.id(), null));
-    }
-
-    /// Lets the ids that were idle longest expire early, until a new one fits.
-    ///
-    /// @return false when all that are left have open transactions
-    boolean makeRoom() {
-        while (idBytes > maxBytes) {
-            var idle = all().filter(known -> !known.state().isOpen()).findFirst();
-            if (idle.isEmpty()) {
-                return false;
-            }
-            forget(idle.get());
+    /// Forgets the ids without an open transaction that have not changed after `ms`.
+    void forgetIdleSince(long ms) {
+        var expired = all(known -> Optional.of(known.id()).filter(_ -> known.isIdleSince(ms)))
+                .flatMap(Optional::stream)
+                .toList();
+        for (var id : expired) {
+            remove(id);
+            unwritten.add(new TransactionRecord(id, null));
         }
-        return true;
     }
 
-    /// Whether a transaction may take more partitions. Its own do not count, so one of any size can be finished.
+    /// Whether a user may have another id.
+    boolean admits(String user, String id) {
+        return ids.admits(user, bytes(id));
+    }
+
+    /// Whether a transaction may take more partitions. Its own do not count, and a user's only transaction may always,
+    /// so one of any size can be finished.
     boolean mayGrow(Transaction transaction) {
-        return (partitions - transaction.partitions().size()) * BYTES_PER_PARTITION <= maxBytes;
+        long own = openBytes(transaction);
+        var owner = transaction.owner();
+        if (partitions.heldBy(owner) == own || partitions.hasRoom(owner, -own)) {
+            return true;
+        }
+        partitions.refused(owner);
+        return false;
     }
 
     List<TransactionRecord> takeRecords() {
@@ -83,17 +109,43 @@ final class TransactionTable {
         return taken;
     }
 
+    void close() {
+        ids.close();
+        partitions.close();
+    }
+
     private void put(Transaction transaction) {
-        byId.put(transaction.id(), transaction);
-        idBytes += BYTES_PER_ID + transaction.id().length();
-        partitions += transaction.partitions().size();
+        (transaction.state().isOpen() ? open : recent).put(transaction.id(), transaction);
+        charge(transaction, 1);
+        if (recent.size() > RECENT_IDS) {
+            var eldest = recent.pollFirstEntry().getValue();
+            charge(eldest, -1);
+            idle.add(eldest);
+        }
     }
 
     private void remove(String id) {
-        var removed = byId.remove(id);
-        if (removed != null) {
-            idBytes -= BYTES_PER_ID + id.length();
-            partitions -= removed.partitions().size();
+        var removed = (open.containsKey(id) ? open : recent).remove(id);
+        if (removed == null) {
+            idle.remove(id);
+        } else {
+            charge(removed, -1);
         }
+    }
+
+    private void charge(Transaction transaction, int sign) {
+        ids.add(transaction.owner(), sign * bytes(transaction.id()));
+        partitions.add(transaction.owner(), sign * openBytes(transaction));
+    }
+
+    private static long bytes(String id) {
+        return BYTES_PER_ID + 2L * id.length();
+    }
+
+    private static long openBytes(Transaction transaction) {
+        return transaction.state().isOpen()
+                ? transaction.id().length()
+                        + (long) BYTES_PER_PARTITION * transaction.partitions().size()
+                : 0;
     }
 }

@@ -80,7 +80,7 @@ class CreateTopicsTest {
         var result = cluster.create(topic("orders", Map.of("retention.ms", "x".repeat(32_000))));
 
         assertThat(cluster.error(result)).isEqualTo(ErrorCode.INVALID_CONFIG);
-        assertThat(result.errorMessage()).startsWith("Invalid value 'xxx").hasSizeLessThanOrEqualTo(1_000);
+        assertThat(result.errorMessage()).startsWith("Invalid value xxx").hasSizeLessThanOrEqualTo(1_000);
     }
 
     @Test

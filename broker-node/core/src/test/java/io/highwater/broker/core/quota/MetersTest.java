@@ -3,6 +3,8 @@ package io.highwater.broker.core.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.limit.Usage;
 import org.junit.jupiter.api.Test;
 
 class MetersTest {
@@ -98,5 +100,15 @@ class MetersTest {
 
         assertThat(meters.size()).isEqualTo(25);
         assertThat(meters.of(1_023, 20_000).perSecond(20_000)).isPositive();
+    }
+
+    @Test
+    void aUserWithoutRoomGetsNoMeterUntilOthersAreForgotten() {
+        var meters = new Meters<Integer, SlidingRate>(() -> new SlidingRate(WINDOWS), new Budget(100_000, Usage.UNWATCHED));
+        meters.of(1, "greedy", 32_000, 0).orElseThrow().record(1, 0);
+
+        assertThat(meters.of(2, "greedy", 32_000, 0)).isEmpty();
+        assertThat(meters.of(3, "shop", 10, 0)).isPresent();
+        assertThat(meters.of(2, "greedy", 32_000, 1_000_000)).isPresent();
     }
 }

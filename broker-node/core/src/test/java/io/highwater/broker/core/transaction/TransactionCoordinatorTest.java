@@ -7,7 +7,10 @@ import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// What takes too long to bring about with a client: the last epoch, expiry, full tables.
 class TransactionCoordinatorTest {
-    private static final TransactionSettings SETTINGS = new TransactionSettings(10_000, 2_000);
+    private static final TransactionSettings SETTINGS = new TransactionSettings(10_000, 10_000);
     private static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition("t", 0));
     private static final int TIMEOUT_MS = 1_000;
 
@@ -71,25 +74,62 @@ class TransactionCoordinatorTest {
     }
 
     @Test
-    void aFullTableForgetsTheIdsThatWereIdleLongest() {
-        add("open", init("open").producer());
-
-        for (var i = 0; i < 1_000; i++) {
-            assertThat(init("id-" + i).error()).isEqualTo(ErrorCode.NONE);
-            init("busy");
+    void aFullTableRefusesTheNewcomerAndLeavesRoomForAnotherUserAlsoAfterAFailOver() {
+        var fenced = init("id").producer();
+        var live = init("id").producer();
+        var taken = 0;
+        while (init("greedy", "greedy-" + taken).error() == ErrorCode.NONE) {
+            taken++;
         }
         failOver();
 
-        assertThat(ids()).hasSizeLessThan(12).contains("open", "busy", "id-999");
+        assertThat(init("greedy", "one more " + "x".repeat(200)).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(init("shop", "shop-1").error()).isEqualTo(ErrorCode.NONE);
+        assertThat(init("greedy", "greedy-0").error()).isEqualTo(ErrorCode.NONE);
+        assertThat(add("id", fenced)).isEqualTo(ErrorCode.PRODUCER_FENCED);
+        assertThat(add("id", live)).isEqualTo(ErrorCode.NONE);
+    }
+
+    /// One of 50 coordinators with a heap of 128 MB, and its part of the ids of a week.
+    @Test
+    void theIdsOfAFlinkJobWithACheckpointOfEightTasksEveryTenSecondsFit() {
+        coordinator = new TransactionCoordinator(new TransactionSettings(Long.MAX_VALUE / 2, 128 * 1024 * 1024 / 8 / 50));
+        var holders = new HashMap<String, ProducerIdAndEpoch>();
+        for (var checkpoint = 0; checkpoint < 7 * 24 * 360; checkpoint++) {
+            nowMs += 10_000;
+            for (var task = 0; task < 8; task++) {
+                var id = "orders-to-warehouse-%s-%s".formatted(task, checkpoint);
+                producerIds++;
+                if (Math.floorMod(id.hashCode(), 50) == 0) {
+                    var producer = init(id).producer();
+                    assertThat(add(id, producer)).as(id).isEqualTo(ErrorCode.NONE);
+                    holders.put(id, coordinator.end(id, producer, true, version, context()).producer());
+                    writeMarkers();
+                }
+            }
+        }
+
+        assertThat(ids()).hasSameSizeAs(holders.keySet());
+        holders.forEach((id, holder) -> assertThat(coordinator.verify(id, holder, PARTITIONS.getFirst()))
+                .isEqualTo(ErrorCode.TRANSACTION_ABORTABLE));
     }
 
     @Test
-    void aTableFullOfOpenTransactionsLetsNewIdsWait() {
-        for (var i = 0; i < 10; i++) {
-            add("id-" + i, init("id-" + i).producer());
+    void packedIdsAreWhatTheyWereUntilTheyExpire() {
+        coordinator = new TransactionCoordinator(new TransactionSettings(10_000, 100_000_000));
+        var random = new SplittableRandom(1);
+        var parts = List.of("a", "ab", "ü", "😀", "😁", "-7", "x".repeat(3_000));
+        var expected = new HashMap<String, Object>();
+        for (var step = 0; step < 2_000; step++) {
+            var id = random.ints(random.nextInt(1, 5), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+            init("user-" + random.nextInt(3), id);
+            expected.put(id, coordinator.describe(id));
+            nowMs += random.nextInt(3);
         }
 
-        assertThat(init("more").error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        expected.forEach((id, described) -> assertThat(coordinator.describe(id)).isEqualTo(described));
+        coordinator.expireIds(nowMs + 10_000);
+        assertThat(ids()).isEmpty();
     }
 
     @Test
@@ -106,6 +146,10 @@ class TransactionCoordinatorTest {
         commit(large);
         writeMarkers();
         assertThat(add("other", other)).isEqualTo(ErrorCode.NONE);
+    }
+
+    private Grant init(String user, String id) {
+        return coordinator.initProducerId(id, user, ProducerIdAndEpoch.NONE, TIMEOUT_MS, context());
     }
 
     private ProducerIdAndEpoch inLastEpoch() {

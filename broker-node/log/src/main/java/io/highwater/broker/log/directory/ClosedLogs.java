@@ -84,15 +84,20 @@ final class ClosedLogs {
     /// Nothing is known when the file is missing, damaged, or of another version.
     static ClosedLogs read(Disk disk, Path directory) {
         var file = directory.resolve(FILE_NAME);
-        return disk.exists(file) ? decode(Unpooled.wrappedBuffer(disk.readAll(file))) : NONE;
-    }
-
-    private static ClosedLogs decode(ByteBuf buffer) {
+        if (!disk.exists(file)) {
+            return NONE;
+        }
+        var buffer = Unpooled.wrappedBuffer(disk.readAll(file));
         if (buffer.readableBytes() < HEADER_SIZE
                 || buffer.readInt() != VERSION
                 || buffer.readInt() != checksum(buffer)) {
+            disk.reportDamage(file, "it is not what was written; the logs are read instead");
             return NONE;
         }
+        return decode(buffer);
+    }
+
+    private static ClosedLogs decode(ByteBuf buffer) {
         var entries = new HashMap<String, Entry>();
         for (var left = buffer.readInt(); left > 0; left--) {
             var folder = new String(readBytes(buffer), UTF_8);

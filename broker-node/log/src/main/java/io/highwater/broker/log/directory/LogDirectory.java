@@ -10,6 +10,7 @@ import io.highwater.broker.log.recovery.ClosedLog;
 import io.highwater.broker.log.store.DirectoryLock;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskEntry;
+import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One log directory, locked for this process until closed.
 ///
@@ -104,8 +106,14 @@ public final class LogDirectory implements AutoCloseable {
                 // A clean stop leaves no journal, unless it was the stop of a broker that knows none.
                 Journal.discard(disk, path);
             }
+            var checkpoints = Stream.of(RECOVERY_POINTS, HIGH_WATERMARKS)
+                    .map(name -> new OffsetCheckpoint(disk, path.resolve(name)))
+                    .toList();
+            var restored =
+                    Journal.open(disk, path, journal, new JournalWitness(disk, path, checkpoints).outdatedSalt());
+            // Without its epoch the node is not in sync, and fetches what it has lost from other replicas.
             return new LogDirectory(
-                    Journal.open(disk, path, journal), path, lock, isFirst, clean, brokerEpoch, closedLogs);
+                    restored, path, lock, isFirst, clean, restored.hasLosses() ? NO_EPOCH : brokerEpoch, closedLogs);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -121,6 +129,9 @@ public final class LogDirectory implements AutoCloseable {
     /// as it was.
     public void begin() {
         begun = true;
+        if (journal.isOn()) {
+            new JournalWitness(disk, path, List.of(recoveryPoints, highWatermarks)).begin(journal.salt());
+        }
         if (cleanlyShutDown) {
             disk.delete(path.resolve(CLEAN_SHUTDOWN));
             ClosedLogs.delete(disk, path);
@@ -130,7 +141,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private static long brokerEpoch(Disk disk, Path marker) {
-        var found = BROKER_EPOCH.matcher(new String(disk.readAll(marker), UTF_8));
+        var found = BROKER_EPOCH.matcher(Seal.read(disk, marker).orElse(""));
         return found.find() ? Long.parseLong(found.group(1)) : NO_EPOCH;
     }
 
@@ -139,14 +150,14 @@ public final class LogDirectory implements AutoCloseable {
         var marker = path.resolve(RUNNING);
         var isSameBoot = disk.exists(marker)
                 && !disk.bootId().isEmpty()
-                && new String(disk.readAll(marker), UTF_8).contains(disk.bootId());
+                && Seal.read(disk, marker).orElse("").contains(disk.bootId());
         return isSameBoot ? brokerEpoch(disk, marker) : NO_EPOCH;
     }
 
     /// The cluster and node that it belongs to; empty for a new directory.
     public Optional<MetaProperties> metaProperties() {
         var file = path.resolve(MetaProperties.FILE_NAME);
-        return disk.exists(file) ? Optional.of(MetaProperties.decode(disk.readAll(file), file)) : Optional.empty();
+        return disk.exists(file) ? Optional.of(MetaProperties.read(disk, file)) : Optional.empty();
     }
 
     /// Assigns it to a cluster and node.
@@ -384,9 +395,7 @@ public final class LogDirectory implements AutoCloseable {
         var temporary = path.resolve(RUNNING + ".tmp");
         disk.write(
                 temporary,
-                "{\"version\":0,\"brokerEpoch\":%s,\"bootId\":\"%s\"}"
-                        .formatted(brokerEpoch, disk.bootId())
-                        .getBytes(UTF_8));
+                Seal.of("{\"version\":0,\"brokerEpoch\":%s,\"bootId\":\"%s\"}".formatted(brokerEpoch, disk.bootId())));
         disk.move(temporary, path.resolve(RUNNING));
     }
 

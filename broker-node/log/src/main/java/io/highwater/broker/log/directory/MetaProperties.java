@@ -2,8 +2,11 @@ package io.highwater.broker.log.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,12 +19,25 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     static final String FILE_NAME = "meta.properties";
 
     byte[] encode() {
-        return """
+        // The seal has a line of its own: white space would be part of a value.
+        return Seal.of("""
             version=1
             cluster.id=%s
             node.id=%s
             directory.id=%s
-            """.formatted(clusterId, nodeId, directoryId).getBytes(UTF_8);
+            """.formatted(clusterId, nodeId, directoryId));
+    }
+
+    /// An operator may have changed the file by hand, so one with a broken seal is reported and taken.
+    static MetaProperties read(Disk disk, Path file) {
+        byte[] content = disk.readAll(file);
+        var found = decode(content, file);
+        if (Seal.isOn(content) && !Arrays.equals(content, found.encode())) {
+            disk.reportDamage(
+                    file,
+                    "it is not what was written, and is taken as it is; after a change by hand, delete its last line");
+        }
+        return found;
     }
 
     /// Reads the file's content.

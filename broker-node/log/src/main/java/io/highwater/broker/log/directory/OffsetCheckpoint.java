@@ -1,16 +1,18 @@
 package io.highwater.broker.log.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.highwater.broker.log.store.CheckpointText;
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.TopicPartition;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A file that holds one offset for each of many partitions: a line with the version 0, a line with the count, and
-/// a line `topic partition offset` each. Always replaced as a whole.
+/// A file that holds one offset for each of many partitions: a [CheckpointText] with a line `topic partition offset`
+/// each. Always replaced as a whole.
 ///
 /// Thread-safety: any thread may read and write; one instance per file.
 public final class OffsetCheckpoint {
@@ -26,14 +28,10 @@ public final class OffsetCheckpoint {
 
     /// Replaces the file. Blocking: returns when the new content is durable.
     public synchronized void write(Map<TopicPartition, Long> offsets) {
-        var text = new StringBuilder("0\n").append(offsets.size()).append('\n');
-        offsets.forEach((partition, offset) -> text.append(partition.topic())
-                .append(' ')
-                .append(partition.partition())
-                .append(' ')
-                .append(offset.longValue())
-                .append('\n'));
-        disk.replace(file, text.toString().getBytes(UTF_8));
+        var lines = new ArrayList<String>(offsets.size());
+        offsets.forEach(
+                (partition, offset) -> lines.add(partition.topic() + " " + partition.partition() + " " + offset));
+        disk.replace(file, CheckpointText.encode(lines));
         content = Map.copyOf(offsets);
     }
 
@@ -61,28 +59,26 @@ public final class OffsetCheckpoint {
         }
     }
 
-    /// The offsets in the file; none when it is missing or damaged. That only makes the next recovery longer.
-    synchronized Map<TopicPartition, Long> read() {
-        var found = disk.exists(file) ? decode(new String(disk.readAll(file), UTF_8)) : Map.<TopicPartition, Long>of();
-        content = found;
-        return found;
+    /// Whether it has entries that another program has written, or a release without seals.
+    boolean isForeign() {
+        if (!disk.exists(file)) {
+            return false;
+        }
+        var bytes = disk.readAll(file);
+        return bytes.length > CheckpointText.encode(List.of()).length && !Seal.isOn(bytes);
     }
 
-    private static Map<TopicPartition, Long> decode(String text) {
-        var lines = text.split("\n", -1);
-        var offsets = new HashMap<TopicPartition, Long>();
-        try {
-            if (!lines[0].equals("0")) {
-                return Map.of();
-            }
-            var count = Integer.parseInt(lines[1]);
-            for (var i = 0; i < count; i++) {
-                var fields = lines[2 + i].split(" ", -1);
-                offsets.put(new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.parseLong(fields[2]));
-            }
-            return offsets;
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException _) {
-            return Map.of();
-        }
+    /// The offsets in the file; none when it is missing or damaged.
+    synchronized Map<TopicPartition, Long> read() {
+        var found = new HashMap<TopicPartition, Long>();
+        CheckpointText.read(
+                        disk,
+                        file,
+                        fields -> Map.entry(
+                                new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.parseLong(fields[2])),
+                        "its offsets are found again, but records that were deleted on request may come back")
+                .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+        content = found;
+        return found;
     }
 }

@@ -1,10 +1,10 @@
 package io.highwater.broker.log.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// The file `partition.metadata` in a partition's directory: the id of its topic, so that a topic that was deleted
 /// and created anew under the same name is not mistaken for the old one.
@@ -17,7 +17,7 @@ final class PartitionMetadata {
 
     /// Not forced: a torn file counts as none, and the partition is then opened for any topic id.
     static void write(Disk disk, Path directory, Uuid topicId) {
-        disk.write(directory.resolve(FILE_NAME), ("version: 0\n" + TOPIC_ID + topicId).getBytes(UTF_8));
+        disk.write(directory.resolve(FILE_NAME), Seal.of("version: 0\n" + TOPIC_ID + topicId + "\n"));
     }
 
     /// [Uuid#ZERO] when there is no such file, or none that can be understood.
@@ -26,7 +26,15 @@ final class PartitionMetadata {
         if (!disk.exists(file)) {
             return Uuid.ZERO;
         }
-        var text = new String(disk.readAll(file), UTF_8);
+        var text = Seal.read(disk, file);
+        var topicId = text.map(PartitionMetadata::decode).orElse(Uuid.ZERO);
+        if (topicId.equals(Uuid.ZERO) && !text.equals(Optional.of(""))) {
+            disk.reportDamage(file, "it names no topic; the folder is taken for the topic of its name");
+        }
+        return topicId;
+    }
+
+    private static Uuid decode(String text) {
         var start = text.indexOf(TOPIC_ID);
         var end = text.indexOf('\n', start);
         try {

@@ -3,6 +3,7 @@ package io.highwater.broker.log.journal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.FlippedBit;
 import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.protocol.record.Crc32C;
 import io.netty.buffer.ByteBuf;
@@ -92,15 +93,48 @@ final class Frame {
 
     /// Reads the frame at `position`; empty when there is no whole one.
     Optional<Stamp> read(LogFile file, long position) {
-        if (file.read(buffer.clear(), position, HEADER_BYTES) < HEADER_BYTES) {
+        return claim(file, position).filter(_ -> load(file, position, length()) && isWhole());
+    }
+
+    /// The stamp in the header at `position`, whether or not there is a frame.
+    Optional<Stamp> claim(LogFile file, long position) {
+        return file.read(buffer.clear(), position, HEADER_BYTES) < HEADER_BYTES
+                ? Optional.empty()
+                : Optional.of(stamp());
+    }
+
+    /// As [#read], for a frame of which one bit has flipped.
+    Optional<Stamp> readRepaired(LogFile file, long position) {
+        if (claim(file, position).isEmpty()) {
             return Optional.empty();
         }
-        var length = buffer.getInt(LENGTH_AT);
-        var isWhole = length >= HEADER_BYTES
-                && length <= MAX_BYTES
-                && file.read(buffer, position + HEADER_BYTES, length - HEADER_BYTES) == length - HEADER_BYTES
-                && buffer.getInt(0) == checksum(length);
-        return isWhole ? Optional.of(new Stamp(buffer.getLong(SALT_AT), buffer.getLong(LAP_AT))) : Optional.empty();
+        var length = length();
+        for (var bit = 0; bit < Integer.SIZE; bit++) {
+            var other = length ^ (1 << bit);
+            if (load(file, position, other) && buffer.setInt(LENGTH_AT, other).getInt(0) == checksum(other)) {
+                return Optional.of(stamp());
+            }
+        }
+        var isRepaired = load(file, position, length)
+                && FlippedBit.repair(buffer, LENGTH_AT, length - LENGTH_AT, buffer.getInt(0))
+                && length() == length;
+        return isRepaired ? Optional.of(stamp()) : Optional.empty();
+    }
+
+    private boolean load(LogFile file, long position, int length) {
+        return length >= HEADER_BYTES && length <= MAX_BYTES && file.read(buffer.clear(), position, length) == length;
+    }
+
+    private boolean isWhole() {
+        return buffer.getInt(0) == checksum(length());
+    }
+
+    private int length() {
+        return buffer.getInt(LENGTH_AT);
+    }
+
+    private Stamp stamp() {
+        return new Stamp(buffer.getLong(SALT_AT), buffer.getLong(LAP_AT));
     }
 
     List<Entry> entries() {

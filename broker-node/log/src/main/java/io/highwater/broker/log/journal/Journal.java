@@ -8,6 +8,7 @@ import io.highwater.broker.log.store.DiskFullException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// A write-ahead journal for the segments of one log directory.
@@ -29,6 +30,7 @@ public final class Journal implements AutoCloseable {
     private final Disk disk;
     private final Path directory;
     private final JournalSettings settings;
+    private final boolean hasLosses;
     private final List<JournalFile> files;
     private final JournaledNames names = new JournaledNames();
     private final WriteBehind writeBehind = new WriteBehind();
@@ -42,7 +44,8 @@ public final class Journal implements AutoCloseable {
     private boolean isClosed;
     private volatile @Nullable DirectoryFaultException fault;
 
-    private Journal(Disk disk, Path directory, JournalSettings settings) {
+    private Journal(Disk disk, Path directory, JournalSettings settings, boolean hasLosses) {
+        this.hasLosses = hasLosses;
         this.disk = disk;
         this.directory = directory;
         this.settings = settings;
@@ -55,9 +58,24 @@ public final class Journal implements AutoCloseable {
     /// Restores what the last journal of the directory has left, and begins an empty one. Its files are created when
     /// they are first needed.
     public static Journal open(Disk disk, Path directory, JournalSettings settings) {
-        Replay.run(disk, directory, settings.forces());
+        return open(disk, directory, settings, OptionalLong.empty());
+    }
+
+    /// As above, but a journal with this salt is set aside: another program has used the directory since.
+    public static Journal open(Disk disk, Path directory, JournalSettings settings, OptionalLong outdatedSalt) {
+        var hasLosses = Replay.run(disk, directory, settings.forces(), outdatedSalt);
         var fits = disk.usableBytes(directory) / MIN_ROOM_IN_JOURNALS >= settings.bytes();
-        return new Journal(disk, directory, fits ? settings : JournalSettings.OFF);
+        return new Journal(disk, directory, fits ? settings : JournalSettings.OFF, hasLosses);
+    }
+
+    /// Whether the last journal could not be restored whole.
+    public boolean hasLosses() {
+        return hasLosses;
+    }
+
+    /// Tells its frames from those of other journals.
+    public long salt() {
+        return settings.salt();
     }
 
     /// Removes what a journal has left without a look at it.

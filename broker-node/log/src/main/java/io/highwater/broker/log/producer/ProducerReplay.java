@@ -53,9 +53,12 @@ public record ProducerReplay(ProducerStates producers) {
                 // Compaction removed the marker and kept the header, which names the producer's epoch.
                 producers.epochSeen(batch.producerId(), batch.producerEpoch(), activeMs);
             }
-            return TransactionMarker.of(batch)
-                    .flatMap(marker -> producers.markerAppended(
-                            batch.producerId(), batch.producerEpoch(), marker, batch.lastOffset(), activeMs));
+            return TransactionMarker.of(batch).flatMap(marker -> {
+                var ended = producers.markerAppended(
+                        batch.producerId(), batch.producerEpoch(), marker, batch.lastOffset(), activeMs);
+                producers.markerAt(batch.producerId(), batch.maxTimestamp());
+                return ended;
+            });
         }
         producers.dataAppended(
                 batch.producerId(),

@@ -24,6 +24,10 @@ public final class ProducerState {
     private int next;
     private int count;
     private long lastTimestampMs = -1;
+
+    /// Of its last marker, while no batch has followed it.
+    private long markerTimestampMs = -1;
+
     private int coordinatorEpoch = -1;
     private long currentTxnFirstOffset = NO_OFFSET;
 
@@ -71,6 +75,7 @@ public final class ProducerState {
         lastOffsets[next] = lastOffset;
         offsetDeltas[next] = offsetDelta;
         timestamps[next] = timestampMs;
+        markerTimestampMs = -1;
         next = (next + 1) % BATCHES;
         count = Math.min(count + 1, BATCHES);
     }
@@ -115,6 +120,10 @@ public final class ProducerState {
     boolean isFullyKnown() {
         var oldest = (next + BATCHES - count) % BATCHES;
         return count == BATCHES || count == 0 || sequenceMinus(lastSequences[oldest], offsetDeltas[oldest]) == 0;
+    }
+
+    void markerAt(long timestampMs) {
+        markerTimestampMs = timestampMs;
     }
 
     void active(long nowMs) {
@@ -217,5 +226,14 @@ public final class ProducerState {
     /// First offset of its open transaction, or [#NO_OFFSET].
     public long currentTxnFirstOffset() {
         return currentTxnFirstOffset;
+    }
+
+    /// The timestamp of its last batch or marker, which is the same on every replica. [#lastTimestampMs] is by the
+    /// clock of this node.
+    public long lastRecordTimestampMs() {
+        if (markerTimestampMs >= 0) {
+            return markerTimestampMs;
+        }
+        return count > 0 ? timestamps[Math.floorMod(next - 1, BATCHES)] : lastTimestampMs;
     }
 }

@@ -96,6 +96,13 @@ public final class ProducerStates {
         return Optional.of(new EndedTransaction(producerId, firstOffset, offset, lastStableOffset, marker.commits()));
     }
 
+    /// The timestamp of a marker that was just noted.
+    void markerAt(long producerId, long timestampMs) {
+        if (producerId != NO_PRODUCER_ID) {
+            state(producerId).markerAt(timestampMs);
+        }
+    }
+
     /// Takes note of an epoch of which nothing else is known.
     void epochSeen(long producerId, short epoch, long activeMs) {
         hasSeenTransactions = true;

@@ -48,6 +48,9 @@ public final class LogRecovery {
     public RecoveredLog recover() {
         loadSegments(folder.segments());
         var logStartOffset = settings.logStartOffset();
+        if (Math.max(nextOffset, logStartOffset) < settings.recoveryPoint()) {
+            listener.on(new RecoveryEvent.EndsEarly(directory, nextOffset, settings.recoveryPoint()));
+        }
         if (segments.isEmpty()) {
             startAt(Math.max(0, logStartOffset));
         } else if (logStartOffset > nextOffset) {

@@ -32,6 +32,9 @@ public sealed interface RecoveryEvent {
     /// @param producers  how many producers are known
     record ProducersRestored(Path directory, long fromOffset, long toOffset, int producers) implements RecoveryEvent {}
 
+    /// The log ends before its recovery point: records are missing that were on the disk.
+    record EndsEarly(Path directory, long nextOffset, long recoveryPoint) implements RecoveryEvent {}
+
     /// The log ended before its start offset. It is empty now and starts at that offset.
     record StartedAnew(Path directory, long logStartOffset) implements RecoveryEvent {}
 }

@@ -304,4 +304,11 @@ public final class Segment implements AutoCloseable {
     public long lastAppendMs() {
         return lastAppendMs;
     }
+
+    /// Builds the offset index and the time index anew from the batches.
+    ///
+    /// @throws CorruptBatchException when these are damaged
+    public void repairIndexes() {
+        indexes.repair();
+    }
 }

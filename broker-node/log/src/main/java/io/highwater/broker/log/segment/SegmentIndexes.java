@@ -28,7 +28,7 @@ final class SegmentIndexes implements AutoCloseable {
     private final long baseOffset;
     private final OffsetIndex offsets;
     private final TimeIndex times;
-    private final boolean doubtful;
+    private boolean doubtful;
     private boolean trusted;
     /// Whether batches were added since the segment was opened.
     private boolean hasGrown;
@@ -197,6 +197,13 @@ final class SegmentIndexes implements AutoCloseable {
             paths().forEach(disk::force);
         }
         trusted = true;
+    }
+
+    /// Builds them anew because they were found to be wrong.
+    void repair() {
+        doubtful = true;
+        trusted = false;
+        trust();
     }
 
     /// Forgets all entries.

@@ -86,4 +86,7 @@ public interface Disk {
             forceDirectory(directory);
         }
     }
+
+    /// Tells the operator that a file does not hold what was written, and what was done about it. Any thread.
+    default void reportDamage(Path file, String finding) {}
 }

@@ -98,4 +98,9 @@ public abstract class ForwardingDisk implements Disk {
     public DirectoryLock lock(Path file) {
         return disk.lock(file);
     }
+
+    @Override
+    public void reportDamage(Path file, String finding) {
+        disk.reportDamage(file, finding);
+    }
 }

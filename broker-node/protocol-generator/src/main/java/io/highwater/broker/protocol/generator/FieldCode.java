@@ -225,7 +225,8 @@ final class FieldCode {
     }
 
     private String writeSimple(Simple type, String value) {
-        return "out.write%s(%s%s);".formatted(type.methodSuffix(), value, type.hasLength() ? ", " + flexible : "");
+        var method = field.name().endsWith("ErrorMessage") ? "ErrorMessage" : type.methodSuffix();
+        return "out.write%s(%s%s);".formatted(method, value, type.hasLength() ? ", " + flexible : "");
     }
 
     /// A nullable struct has a marker before it; tagged and other fields have different ones.

@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.record;
 import io.netty.buffer.ByteBuf;
 
 /// The zigzag varints of records, at most 5 (int) or 10 (long) bytes.
-final class Varint {
+public final class Varint {
     private Varint() {}
 
     /// Reads from the reader index on.
@@ -22,7 +22,7 @@ final class Varint {
     }
 
     /// See [#readInt(ByteBuf)].
-    static long readLong(ByteBuf in) {
+    public static long readLong(ByteBuf in) {
         var raw = 0L;
         for (var shift = 0; shift < 70; shift += 7) {
             var next = readByte(in);
@@ -38,7 +38,7 @@ final class Varint {
         writeUnsigned(out, ((value << 1) ^ (value >> 31)) & 0xFFFF_FFFFL);
     }
 
-    static void writeLong(ByteBuf out, long value) {
+    public static void writeLong(ByteBuf out, long value) {
         writeUnsigned(out, (value << 1) ^ (value >> 63));
     }
 

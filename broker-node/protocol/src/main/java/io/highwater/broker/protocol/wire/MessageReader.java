@@ -2,7 +2,9 @@ package io.highwater.broker.protocol.wire;
 
 import io.highwater.broker.protocol.Uuid;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads primitives from a buffer that the caller owns, from its reader index on. Trusts nothing: each announced
@@ -11,16 +13,37 @@ import org.jspecify.annotations.Nullable;
 /// `compact` chooses between the two encodings of lengths: fixed-width, or unsigned varints of length + 1 (from the
 /// first flexible version of a message on).
 ///
+/// A few bytes on the wire can take much memory once they are read, so the reader weighs what it is about to make.
+///
 /// Thread-safety: none.
 public final class MessageReader {
+    /// The weight of one element of an array: its object, what a handler keeps for it, and its part of the answer.
+    public static final int ELEMENT_BYTES = 384;
+
+    /// Texts and bytes are held, and may come back in the answer and in an error message.
+    private static final int COPIES = 3;
+
+    private static final int WEIGHING_STEP_BYTES = 1024;
     private static final int NULL_LENGTH = -1;
+
+    /// A byte that is no UTF-8 is read as a character of three bytes.
+    private static final int ALWAYS_WRITABLE_BYTES = Short.MAX_VALUE / 3;
 
     private final ByteBuf in;
     private final int start;
+    private final LongConsumer scale;
+    private long unreported;
 
+    /// For bytes whose weight does not matter.
     public MessageReader(ByteBuf in) {
+        this(in, _ -> {});
+    }
+
+    /// @param scale hears of memory in bytes before it is taken, in steps of at least 1 KiB; it throws to refuse
+    public MessageReader(ByteBuf in, LongConsumer scale) {
         this.in = in;
         this.start = in.readerIndex();
+        this.scale = scale;
     }
 
     /// How many bytes have not been read yet.
@@ -115,6 +138,7 @@ public final class MessageReader {
             return null;
         }
         require("bytes", length);
+        weigh((long) COPIES * length);
         var bytes = new byte[length];
         in.readBytes(bytes);
         return bytes;
@@ -156,6 +180,7 @@ public final class MessageReader {
         if (length > in.readableBytes()) {
             throw MalformedMessageException.tooShort("array", position(), length, in.readableBytes());
         }
+        weigh((long) ELEMENT_BYTES * Math.max(0, length));
         return length;
     }
 
@@ -219,7 +244,20 @@ public final class MessageReader {
                     "string before position %s has length %s".formatted(position(), length));
         }
         require("string", length);
-        return length == 0 ? "" : in.readString(length, StandardCharsets.UTF_8);
+        weigh((long) COPIES * length);
+        var text = length == 0 ? "" : in.readString(length, StandardCharsets.UTF_8);
+        if (length > ALWAYS_WRITABLE_BYTES && ByteBufUtil.utf8Bytes(text) > Short.MAX_VALUE) {
+            throw new MalformedMessageException("string before position %s is not in UTF-8".formatted(position()));
+        }
+        return text;
+    }
+
+    private void weigh(long bytes) {
+        unreported += bytes;
+        if (unreported >= WEIGHING_STEP_BYTES) {
+            scale.accept(unreported);
+            unreported = 0;
+        }
     }
 
     private void require(String kind, int size) {

@@ -115,6 +115,12 @@ public final class MessageWriter {
         ByteBufUtil.reserveAndWriteUtf8(out, value, length);
     }
 
+    /// A text for people, cut off where it would be too long for a string: it may quote names of the greatest length.
+    public void writeErrorMessage(@Nullable String value, boolean compact) {
+        boolean isTooLong = value != null && ByteBufUtil.utf8Bytes(value) > MAX_SHORT_STRING;
+        writeString(value != null && isTooLong ? value.substring(0, MAX_SHORT_STRING / 3) : value, compact);
+    }
+
     public void writeBytes(byte @Nullable [] value, boolean compact) {
         if (value == null) {
             writeLength(-1, compact);

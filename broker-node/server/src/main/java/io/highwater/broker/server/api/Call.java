@@ -19,6 +19,7 @@ import io.highwater.broker.server.security.Rights;
 /// @param rights       what it may do
 /// @param metrics      counts the errors that go out
 /// @param releaseFrame gives back the memory of the request before its response; its records are invalid from then on
+/// @param scale        for an answer that may be much larger than its request
 public record Call(
         ClientConnection connection,
         ApiKey api,
@@ -26,7 +27,8 @@ public record Call(
         String clientId,
         Rights rights,
         RequestMetrics metrics,
-        Runnable releaseFrame) {
+        Runnable releaseFrame,
+        Scale scale) {
 
     /// The number of an error for the response; counted on its way out.
     public short code(ErrorCode error) {
@@ -41,9 +43,14 @@ public record Call(
         return rights.allow(operation, type, name);
     }
 
+    /// The name of the user, whose share of the node's tables the request takes.
+    public String user() {
+        return connection.user().name();
+    }
+
     /// The caller as quotas know it.
     public ClientQuotas.Client client() {
-        return new ClientQuotas.Client(connection.user().name(), clientId);
+        return new ClientQuotas.Client(user(), clientId);
     }
 
     /// The shard that the response is written on.
@@ -53,7 +60,7 @@ public record Call(
 
     /// The caller as group coordinators want to know it.
     public Groups.Requester requester() {
-        return new Groups.Requester(version, clientId, clientHost());
+        return new Groups.Requester(version, clientId, clientHost(), user());
     }
 
     /// The address of the client the way Kafka's tools print it.

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.api;
 
+import io.highwater.broker.server.limit.ConnectionMemory;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Principal;
 import java.net.InetAddress;
@@ -13,15 +14,34 @@ import java.util.concurrent.CompletableFuture;
 /// @param address  of the client
 /// @param user     anonymous until a certificate or a login says otherwise
 /// @param closed   completes when it is closed, from whichever side
+/// @param memory   what it holds
 public record ClientConnection(
-        long id, Shard shard, String listener, InetAddress address, Principal user, CompletableFuture<Void> closed) {
+        long id,
+        Shard shard,
+        String listener,
+        InetAddress address,
+        Principal user,
+        CompletableFuture<Void> closed,
+        ConnectionMemory.Account memory) {
     /// A connection that was just accepted.
     public ClientConnection(long id, Shard shard, String listener, InetAddress address) {
-        this(id, shard, listener, address, Principal.ANONYMOUS, new CompletableFuture<>());
+        this(
+                id,
+                shard,
+                listener,
+                address,
+                Principal.ANONYMOUS,
+                new CompletableFuture<>(),
+                new ConnectionMemory.Account());
     }
 
     /// The same connection with the user that it has proved to be.
     public ClientConnection as(Principal proven) {
-        return new ClientConnection(id, shard, listener, address, proven, closed);
+        return new ClientConnection(id, shard, listener, address, proven, closed, memory);
+    }
+
+    /// The client of another node, whose request has come over this connection.
+    ClientConnection onBehalfOf(Principal client, InetAddress clientAddress) {
+        return new ClientConnection(id, shard, listener, clientAddress, client, closed, memory);
     }
 }

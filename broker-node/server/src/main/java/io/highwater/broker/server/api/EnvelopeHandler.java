@@ -7,27 +7,38 @@ import io.highwater.broker.protocol.message.EnvelopeResponse;
 import io.highwater.broker.protocol.wire.MalformedMessageException;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.NotControllerException;
 import io.highwater.broker.server.security.Principal;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Answers requests that another node passes on for its clients; see [Forwarding]. Passed on once, they are not
 /// passed on again: the sender finds the active controller by itself.
 public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeResponse> {
     private static final Api<EnvelopeRequest, EnvelopeResponse> API =
             Api.of(ApiKey.ENVELOPE, 0, 0, EnvelopeRequest::read);
+    private static final Logger LOG = LoggerFactory.getLogger(EnvelopeHandler.class);
     private static final int SIZE_BYTES = 4;
 
     private final ControllerHost host;
     private final ClusterMetadata metadata;
     private final Dispatcher dispatcher;
+    private final Supplier<Handlers> handlers;
 
     /// @param dispatcher the one that this handler is part of
-    public EnvelopeHandler(ControllerHost host, ClusterMetadata metadata, Dispatcher dispatcher) {
+    /// @param handlers   the table that it is part of
+    public EnvelopeHandler(
+            ControllerHost host, ClusterMetadata metadata, Dispatcher dispatcher, Supplier<Handlers> handlers) {
+        this.handlers = handlers;
         this.metadata = metadata;
         this.host = host;
         this.dispatcher = dispatcher;
@@ -50,14 +61,28 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
         } catch (MalformedMessageException _) {
             return CompletableFuture.completedFuture(failed(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE));
         }
-        var client = new ClientConnection(
-                call.connection().id(), call.shard(), call.connection().listener(), address(call, request));
-        return dispatcher
-                .dispatch(client.as(user), Unpooled.wrappedBuffer(request.requestData()))
-                // A controller that loses the lead meanwhile does not know the result.
-                .handle((reply, _) -> reply == null
-                        ? failed(ErrorCode.NOT_CONTROLLER)
-                        : new EnvelopeResponse().responseData(bytes(reply)));
+        ByteBuf frame = Unpooled.wrappedBuffer(request.requestData());
+        if (!handlers.get().isForwardable(frame)) {
+            return CompletableFuture.completedFuture(failed(ErrorCode.INVALID_REQUEST));
+        }
+        // What is wrong with a client's request must not close the connection of the node that has passed it on.
+        return CompletableFuture.completedFuture(call.connection().onBehalfOf(user, address(call, request)))
+                .thenCompose(client -> dispatcher.dispatch(client, frame))
+                .handle((reply, error) ->
+                        reply == null ? failed(reason(error)) : new EnvelopeResponse().responseData(bytes(reply)));
+    }
+
+    /// A controller that loses the lead meanwhile does not know the result, and the sender asks the next one.
+    private ErrorCode reason(Throwable error) {
+        Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
+        if (cause instanceof RefusedRequestException) {
+            return ErrorCode.INVALID_REQUEST;
+        }
+        if (cause instanceof NotControllerException || !host.isActive()) {
+            return ErrorCode.NOT_CONTROLLER;
+        }
+        LOG.atError().setCause(cause).log("a request that another node has passed on failed");
+        return ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 
     private static EnvelopeResponse failed(ErrorCode error) {

@@ -1,7 +1,8 @@
 package io.highwater.broker.server.api;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
-import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.message.ProduceRequest;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -13,81 +14,91 @@ import org.jspecify.annotations.Nullable;
 
 /// Sees to it that the first batch of an idempotent producer is the first in the log.
 ///
-/// A producer does not wait for one answer before it sends its next batches. If the first is refused, because the
-/// partition has no leader here yet, the next may arrive when it has one. A log takes a producer that it does not know
-/// at any sequence number, since retention may have taken its past away (KIP-360): it would take the second batch, and
-/// refuse the first for ever after. Apache Kafka has this gap (KAFKA-14359).
+/// A producer does not wait for one answer before it sends its next batches. If the first is refused, because this node
+/// does not know the topic yet or the partition has no leader here, the next may arrive when that has changed. A log
+/// takes a producer that it does not know at any sequence number, since retention may have taken its past away
+/// (KIP-360): it would take the second batch, and refuse the first for ever after. Apache Kafka has this gap
+/// (KAFKA-14359, KAFKA-15591).
 ///
-/// Thread-safety: any thread; the batches for one partition come on its shard.
+/// Thread-safety: any thread.
 final class FirstBatches {
     /// Producers try again much sooner, and each refusal counts anew. A producer that has given up may go on after this
     /// time.
     private static final long REMEMBERED_MS = 60_000;
-    /// Beyond so many all are forgotten: no client shall fill the memory with refused batches.
-    private static final int MOST = 100_000;
+
+    private static final int ENTRY_BYTES = 120;
     private static final short ALL = -1;
 
-    /// When the first batch was refused last.
-    private final Map<Producer, Long> refused = new ConcurrentHashMap<>();
+    private final Map<Producer, Refusal> refused = new ConcurrentHashMap<>();
+    private final Budget budget;
     private volatile long tidiedMs;
 
-    /// A producer that writes to a partition.
-    record Producer(TopicPartition partition, long id, short epoch) {}
+    /// A producer that writes to a partition. The topic need not exist, so its name is not kept: two topics with the
+    /// same hash cost a producer that writes to both a retry at most.
+    ///
+    /// @param topicHash of its name, or of its id where the request names it so
+    record Producer(int topicHash, int partition, long id, short epoch) {}
 
-    /// The producer of records that are the first of its epoch for a partition; null for all others.
-    static @Nullable Producer beginner(TopicPartition partition, ByteBuf records, short acks) {
+    private record Refusal(String user, long atMs) {}
+
+    FirstBatches(Budget budget) {
+        this.budget = budget;
+    }
+
+    /// The idempotent producer of some records; null for all others.
+    static @Nullable Producer producer(
+            ProduceRequest.TopicProduceData topic, int partition, ByteBuf records, short acks) {
         if (acks != ALL || records.readableBytes() < RecordBatch.HEADER_SIZE) {
             return null;
         }
         var batch = new RecordBatch(records, records.readerIndex());
-        return batch.magic() == RecordBatch.MAGIC && batch.hasProducerId() && batch.baseSequence() == 0
-                ? producer(partition, batch)
+        int topicHash = topic.name().isEmpty()
+                ? topic.topicId().hashCode()
+                : topic.name().hashCode();
+        return batch.magic() == RecordBatch.MAGIC && batch.hasProducerId()
+                ? new Producer(topicHash, partition, batch.producerId(), batch.producerEpoch())
                 : null;
     }
 
-    private static Producer producer(TopicPartition partition, RecordBatch batch) {
-        return new Producer(partition, batch.producerId(), batch.producerEpoch());
+    /// Whether the records of a [#producer] are the first of its epoch for their partition.
+    static boolean areFirst(ByteBuf records) {
+        return new RecordBatch(records, records.readerIndex()).baseSequence() == 0;
     }
 
-    /// Null when a batch may go to the log, otherwise why an earlier one has to come first. A producer that the log
-    /// knows has begun under another leader.
+    /// For records that are not the first: null when they may go to the log, otherwise why earlier ones have to come
+    /// before. A producer that the log knows has begun under another leader.
     @Nullable
-    AppendOutcome refuse(Partition partition, RecordBatch batch, short acks) {
-        if (refused.isEmpty()
-                || acks != ALL
-                || !batch.hasProducerId()
-                || batch.baseSequence() == 0
-                || !refused.containsKey(producer(partition.id(), batch))
-                || partition.knowsProducer(batch.producerId())) {
+    AppendOutcome refuse(Partition partition, Producer producer) {
+        if (refused.isEmpty() || !refused.containsKey(producer) || partition.knowsProducer(producer.id())) {
             return null;
         }
         return AppendOutcome.failed(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                 "Producer %s has to send its first batch for %s again before this one"
-                        .formatted(batch.producerId(), partition.id()));
+                        .formatted(producer.id(), partition.id()));
     }
 
     /// Remembers whether a first batch was refused.
-    CompletionStage<AppendOutcome> note(Producer producer, CompletionStage<AppendOutcome> outcome, long nowMs) {
+    CompletionStage<AppendOutcome> note(
+            Producer producer, String user, CompletionStage<AppendOutcome> outcome, long nowMs) {
         forgetOld(nowMs);
-        return outcome.whenComplete((known, _) -> note(producer, known, nowMs));
+        return outcome.whenComplete((known, _) -> refused.compute(producer, (_, before) -> {
+            if (before != null) {
+                budget.add(before.user(), -ENTRY_BYTES);
+            }
+            boolean comesAgain = known != null && known.error().isRetriable();
+            return comesAgain && budget.tryTake(user, ENTRY_BYTES) ? new Refusal(user, nowMs) : null;
+        }));
     }
 
     private void forgetOld(long nowMs) {
         if (nowMs - tidiedMs > REMEMBERED_MS) {
             tidiedMs = nowMs;
-            refused.values().removeIf(refusedMs -> nowMs - refusedMs > REMEMBERED_MS);
-        }
-    }
-
-    private void note(Producer producer, @Nullable AppendOutcome outcome, long nowMs) {
-        if (outcome != null && outcome.error().isRetriable()) {
-            if (refused.size() >= MOST) {
-                refused.clear();
-            }
-            refused.put(producer, nowMs);
-        } else {
-            refused.remove(producer);
+            refused.forEach((producer, refusal) -> {
+                if (nowMs - refusal.atMs() > REMEMBERED_MS && refused.remove(producer, refusal)) {
+                    budget.add(refusal.user(), -ENTRY_BYTES);
+                }
+            });
         }
     }
 }

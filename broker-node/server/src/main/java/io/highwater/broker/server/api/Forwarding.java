@@ -7,8 +7,6 @@ import io.highwater.broker.protocol.message.EnvelopeResponse;
 import io.highwater.broker.server.runtime.controller.ControllerHost;
 import io.highwater.broker.server.runtime.controller.NotControllerException;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -34,9 +32,9 @@ public final class Forwarding {
 
     /// Passes a request on; the connection is closed when no controller answers in time. Empty when this node has
     /// become the active controller meanwhile.
-    CompletionStage<Optional<Reply>> forward(ClientConnection connection, ByteBuf frame) {
+    CompletionStage<Optional<Reply>> forward(ClientConnection connection, byte[] frame) {
         var envelope = new EnvelopeRequest()
-                .requestData(ByteBufUtil.getBytes(frame))
+                .requestData(frame)
                 .requestPrincipal(connection.user().bytes())
                 .clientHostAddress(connection.address().getAddress());
         var request = new PeerRequest<>(ApiKey.ENVELOPE, VERSION, envelope, EnvelopeResponse::read, TIMEOUT_MS);

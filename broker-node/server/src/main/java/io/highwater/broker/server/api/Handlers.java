@@ -1,5 +1,6 @@
 package io.highwater.broker.server.api;
 
+import io.netty.buffer.ByteBuf;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// The table of everything this broker answers.
 public final class Handlers {
     private static final int SLOTS = 128;
+
+    /// API key, version and correlation id.
+    private static final int MIN_FRAME_BYTES = 8;
 
     private final @Nullable Handler<?, ?>[] byKey = new Handler<?, ?>[SLOTS];
     private final List<Api<?, ?>> apis;
@@ -20,6 +24,13 @@ public final class Handlers {
     @Nullable
     Handler<?, ?> find(short key) {
         return key >= 0 && key < SLOTS ? byKey[key] : null;
+    }
+
+    /// Whether another node may pass on a frame like this one for its client.
+    boolean isForwardable(ByteBuf frame) {
+        Handler<?, ?> handler =
+                frame.readableBytes() < MIN_FRAME_BYTES ? null : find(frame.getShort(frame.readerIndex()));
+        return handler != null && handler.isForController();
     }
 
     /// Everything that is served, in no particular order.

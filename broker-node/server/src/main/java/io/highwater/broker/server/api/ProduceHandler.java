@@ -15,6 +15,7 @@ import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordError;
 import io.highwater.broker.protocol.wire.BufferRecords;
+import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Enlistment;
@@ -26,7 +27,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,11 +44,12 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
 
     private final Node node;
     private final Enlistments enlistments;
-    private final FirstBatches firstBatches = new FirstBatches();
+    private final FirstBatches firstBatches;
 
     public ProduceHandler(Node node, Enlistments enlistments) {
         this.node = node;
         this.enlistments = enlistments;
+        this.firstBatches = new FirstBatches(node.limits().budget(Limit.FIRST_BATCHES));
     }
 
     /// The records for one partition.
@@ -175,29 +176,60 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
     /// On the shard of the partition.
     private CompletionStage<AppendOutcome> append(
             Call call, ProduceRequest request, Target target, @Nullable Enlistment enlistment, Runnable onConsumed) {
-        TopicPartition id = target.partition();
-        if (id == null) {
-            return refused(refusal(ErrorCode.UNKNOWN_TOPIC_ID), onConsumed);
-        }
-        String transactionalId = request.transactionalId();
-        if (transactionalId != null && !call.may(WRITE, TRANSACTIONAL_ID, transactionalId)) {
-            return refused(refusal(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED), onConsumed);
-        }
-        if (!call.may(WRITE, TOPIC, id.topic())) {
-            return refused(refusal(ErrorCode.TOPIC_AUTHORIZATION_FAILED), onConsumed);
+        ErrorCode denial = denial(call, request.transactionalId(), target.partition());
+        if (denial != ErrorCode.NONE) {
+            return refused(refusal(denial), onConsumed);
         }
         ByteBuf records = batchOf(target.data());
-        FirstBatches.Producer beginner = FirstBatches.beginner(id, records, request.acks());
-        Partition partition = node.partitions().find(id);
-        AppendOutcome refusal = partition == null
-                ? refusal(node.metadata().missing(id))
-                : refuse(call.version(), request, partition, records);
-        CompletionStage<AppendOutcome> outcome = partition == null || refusal != null
-                ? refused(Objects.requireNonNull(refusal), onConsumed)
-                : partition.append(records, request.acks(), request.timeoutMs(), enlistment, onConsumed);
-        return beginner == null
-                ? outcome
-                : firstBatches.note(beginner, outcome, call.shard().monotonicMs());
+        FirstBatches.Producer producer =
+                FirstBatches.producer(target.topic(), target.data().index(), records, request.acks());
+        if (producer == null || !FirstBatches.areFirst(records)) {
+            return store(call, request, target, producer, enlistment, onConsumed);
+        }
+        return firstBatches.note(
+                producer,
+                call.user(),
+                store(call, request, target, null, enlistment, onConsumed),
+                call.shard().monotonicMs());
+    }
+
+    /// @param id null when the topic id is not known here; it may be that of any topic
+    private static ErrorCode denial(Call call, @Nullable String transactionalId, @Nullable TopicPartition id) {
+        if (id == null) {
+            return call.rights().hasOnAny(WRITE, TOPIC) ? ErrorCode.NONE : ErrorCode.UNKNOWN_TOPIC_ID;
+        }
+        if (transactionalId != null && !call.may(WRITE, TRANSACTIONAL_ID, transactionalId)) {
+            return ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        }
+        return call.may(WRITE, TOPIC, id.topic()) ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    }
+
+    /// @param continuing an idempotent producer whose first batch has to be in the log
+    private CompletionStage<AppendOutcome> store(
+            Call call,
+            ProduceRequest request,
+            Target target,
+            FirstBatches.@Nullable Producer continuing,
+            @Nullable Enlistment enlistment,
+            Runnable onConsumed) {
+        TopicPartition id = target.partition();
+        Partition partition = id == null ? null : node.partitions().find(id);
+        if (partition == null) {
+            return refused(
+                    refusal(
+                            id == null
+                                    ? ErrorCode.UNKNOWN_TOPIC_ID
+                                    : node.metadata().missing(id)),
+                    onConsumed);
+        }
+        ByteBuf records = batchOf(target.data());
+        AppendOutcome refusal = refuse(call.version(), request, partition, records);
+        if (refusal == null && continuing != null) {
+            refusal = firstBatches.refuse(partition, continuing);
+        }
+        return refusal == null
+                ? partition.append(records, request.acks(), request.timeoutMs(), enlistment, onConsumed)
+                : refused(refusal, onConsumed);
     }
 
     /// Null for what may go to the log. Bytes that are no batch are the log's to judge.
@@ -225,7 +257,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             return AppendOutcome.failed(
                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs version 7 of the produce request");
         }
-        return firstBatches.refuse(partition, batch, request.acks());
+        return null;
     }
 
     private static AppendOutcome refusal(ErrorCode error) {

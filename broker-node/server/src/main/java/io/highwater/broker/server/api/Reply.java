@@ -39,7 +39,14 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
 
     /// A response with its header and its size.
     public static Reply of(ApiKey key, short version, int correlationId, Message response, int throttleMs) {
-        var writer = new MessageWriter(ByteBufAllocator.DEFAULT.buffer(INITIAL_BYTES));
+        return of(key, version, correlationId, response, throttleMs, Integer.MAX_VALUE);
+    }
+
+    /// As above, in bounded memory.
+    ///
+    /// @throws IndexOutOfBoundsException when the response has more than `maxBytes` without its records
+    static Reply of(ApiKey key, short version, int correlationId, Message response, int throttleMs, int maxBytes) {
+        var writer = new MessageWriter(ByteBufAllocator.DEFAULT.buffer(INITIAL_BYTES, maxBytes));
         try {
             writer.writeInt(0);
             new ResponseHeader().correlationId(correlationId).write(writer, key.responseHeaderVersion(version));
@@ -57,6 +64,19 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return new Reply(List.of(Unpooled.buffer(Integer.BYTES + data.length)
                 .writeInt(data.length)
                 .writeBytes(data)));
+    }
+
+    /// How much of it is in memory.
+    public long bytesInMemory() {
+        long bytes = 0;
+        for (Object part : parts) {
+            bytes += switch (part) {
+                case ByteBuf buffer -> buffer.capacity();
+                case BufferRecords(ByteBuf records) -> records.readableBytes();
+                default -> 0;
+            };
+        }
+        return bytes;
     }
 
     /// The same as the last answer of its connection.

@@ -6,12 +6,16 @@ import io.highwater.broker.protocol.message.RequestHeader;
 import io.highwater.broker.protocol.wire.MalformedMessageException;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.MessageReader;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.RequestMetrics;
 import io.highwater.broker.server.runtime.quota.ClientQuotas;
 import io.highwater.broker.server.security.Authorizer;
 import io.highwater.broker.server.security.Rights;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +26,14 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
     private static final int VERSION_AT = 2;
     private static final int CORRELATION_ID_AT = 4;
 
-    /// A larger fetch keeps its frame while it waits, so that the limit for requests covers what was parsed from it.
-    private static final int SMALL_FETCH_BYTES = 1024;
-
     private final Handlers handlers;
     private final ApiVersionsHandler apiVersions;
     private final RequestMetrics metrics;
     private final Throttle throttle;
     private final Forwarding forwarding;
     private final Authorizer authorizer;
+    private final ListenerRoles roles;
+    private final Limits limits;
 
     public RequestDispatcher(
             Handlers handlers,
@@ -38,13 +41,17 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             RequestMetrics metrics,
             ClientQuotas quotas,
             Forwarding forwarding,
-            Authorizer authorizer) {
-        this.authorizer = authorizer;
-        this.forwarding = forwarding;
+            Authorizer authorizer,
+            ListenerRoles roles,
+            Limits limits) {
         this.handlers = handlers;
         this.apiVersions = apiVersions;
         this.metrics = metrics;
         this.throttle = new Throttle(quotas);
+        this.forwarding = forwarding;
+        this.authorizer = authorizer;
+        this.roles = roles;
+        this.limits = limits;
     }
 
     @Override
@@ -55,18 +62,33 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
         if (handler == null) {
             throw new RefusedRequestException("the client asks for API %s, which is not served".formatted(key));
         }
+        ApiKey api = handler.api().key();
+        if (!roles.serves(connection.listener(), api)) {
+            throw new RefusedRequestException("this listener does not serve " + api.apiName());
+        }
         if (!handler.api().serves(version)) {
-            if (handler.api().key() == ApiKey.API_VERSIONS) {
+            if (api == ApiKey.API_VERSIONS) {
                 return CompletableFuture.completedFuture(unsupportedApiVersions(frame));
             }
-            throw new RefusedRequestException("the client asks for version %s of %s, which is not served"
-                    .formatted(version, handler.api().key()));
+            throw new RefusedRequestException(
+                    "the client asks for version %s of %s, which is not served".formatted(version, api));
         }
-        return call(handler, connection, version, frame, releaseFrame);
+        var scale = new Scale(connection, api, limits);
+        try {
+            return call(handler, connection, version, frame, releaseFrame, scale);
+        } catch (RuntimeException e) {
+            scale.release();
+            throw e;
+        }
     }
 
     private <Q extends Message, R extends Message> CompletionStage<Reply> call(
-            Handler<Q, R> handler, ClientConnection connection, short version, ByteBuf frame, Runnable releaseFrame) {
+            Handler<Q, R> handler,
+            ClientConnection connection,
+            short version,
+            ByteBuf frame,
+            Runnable releaseFrame,
+            Scale scale) {
         long startNs = connection.shard().nanoTime();
         int frameBytes = frame.readableBytes();
         ApiKey key = handler.api().key();
@@ -74,83 +96,102 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
         RequestHeader header;
         Q request;
         try {
-            var reader = new MessageReader(frame);
+            var reader = new MessageReader(frame, scale);
             header = RequestHeader.read(reader, key.requestHeaderVersion(version));
             request = handler.api().reader().read(reader, version);
         } catch (MalformedMessageException e) {
             throw new RefusedRequestException("a malformed %s request: %s".formatted(key, e.getMessage()), e);
         }
-        String clientId = header.clientId();
+        if (!roles.serves(connection.listener(), request)) {
+            throw new RefusedRequestException("this listener does not serve that kind of " + key.apiName());
+        }
+        String clientId = Objects.requireNonNullElse(header.clientId(), "");
         Rights rights = authorizer.rights(connection.user(), connection.address(), key);
-        var call = new Call(connection, key, version, clientId == null ? "" : clientId, rights, metrics, releaseFrame);
+        var call = new Call(connection, key, version, clientId, rights, metrics, releaseFrame, scale);
         if (handler.isForController(request) && forwarding.isNeeded()) {
+            scale.accept(frameBytes);
+            byte[] bytes = ByteBufUtil.getBytes(frame, frameStart, frameBytes);
+            releaseFrame.run();
             return handler.screen(call, request)
                     .thenCompose(refusal -> refusal.isPresent()
-                            ? CompletableFuture.completedFuture(
-                                    Reply.of(key, version, header.correlationId(), refusal.get(), 0))
-                            : forward(handler, call, frame.slice(frameStart, frameBytes)));
+                            ? CompletableFuture.completedFuture(reply(call, header.correlationId(), refusal.get(), 0))
+                            : forward(call, bytes))
+                    .whenComplete((_, _) -> scale.release());
         }
-        if (key == ApiKey.FETCH && frameBytes <= SMALL_FETCH_BYTES) {
-            // The next read then finds this buffer in the processor's cache, instead of taking another.
+        if (key != ApiKey.PRODUCE) {
+            // Only records stay in the frame. The next read then finds this buffer in the processor's cache.
             releaseFrame.run();
         }
         boolean answered = handler.expectsResponse(request);
+ // Not asked later, so that a request that waits is not kept.
+ boolean isOfFollower = request instanceof FetchRequest fetch && (fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0);
         var reply = new CompletableFuture<Reply>();
         CompletionStage<R> response = handler.handle(call, request);
         long workedNanos = connection.shard().nanoTime() - startNs;
         response.whenComplete((answer, error) -> connection.shard().run(() -> {
-            count(key, request, connection.shard().nanoTime() - startNs);
-            if (answer == null || !throttle.isNeeded()) {
-                finish(reply, answered, key, version, header.correlationId(), answer, error, 0);
-                return;
+            count(key, isOfFollower, connection.shard().nanoTime() - startNs);
+            if (answer == null) {
+                scale.release();
+                reply.completeExceptionally(error == null ? new IllegalStateException("no response to " + key) : error);
+            } else if (throttle.isNeeded()) {
+                throttle.judge(
+                        call,
+                        frameBytes,
+                        workedNanos,
+                        answered,
+                        answer,
+                        throttleMs ->
+                                finish(reply, call, header.correlationId(), answered ? answer : null, throttleMs));
+            } else {
+                finish(reply, call, header.correlationId(), answered ? answer : null, 0);
             }
-            throttle.judge(
-                    call,
-                    frameBytes,
-                    workedNanos,
-                    answered,
-                    answer,
-                    throttleMs ->
-                            finish(reply, answered, key, version, header.correlationId(), answer, error, throttleMs));
         }));
         return reply;
     }
 
-    private void count(ApiKey key, Message request, long tookNanos) {
+    private void count(ApiKey key, boolean isOfFollower, long tookNanos) {
         metrics.answered(key.apiName(), tookNanos);
-        if (request instanceof FetchRequest fetch) {
-            metrics.fetchAnswered(fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0, tookNanos);
+        if (key == ApiKey.FETCH) { metrics.fetchAnswered(isOfFollower, tookNanos);
         }
     }
 
-    private CompletionStage<Reply> forward(Handler<?, ?> handler, Call call, ByteBuf frame) {
+    private CompletionStage<Reply> forward(Call call, byte[] frame) {
         return forwarding
                 .forward(call.connection(), frame)
                 .thenCompose(reply -> reply.isPresent()
                         ? CompletableFuture.completedFuture(reply.get())
-                        : call.shard()
-                                .ask(() ->
-                                        call(handler, call.connection(), call.version(), frame, call.releaseFrame())));
+                        : call.shard().ask(() -> {
+                            call.scale().release();
+                            return dispatch(call.connection(), Unpooled.wrappedBuffer(frame));
+                        }));
     }
 
+    /// @param response null when the client expects none
     private static void finish(
-            CompletableFuture<Reply> reply,
-            boolean answered,
-            ApiKey key,
-            short version,
-            int correlationId,
-            @Nullable Message response,
-            @Nullable Throwable error,
-            int throttleMs) {
-        if (response == null) {
-            reply.completeExceptionally(error == null ? new IllegalStateException("no response to " + key) : error);
-            return;
-        }
+            CompletableFuture<Reply> reply, Call call, int correlationId, @Nullable Message response, int throttleMs) {
+        Reply written;
         try {
-            reply.complete(
-                    answered ? Reply.of(key, version, correlationId, response, throttleMs) : silence(throttleMs));
+            written = response == null ? silence(throttleMs) : reply(call, correlationId, response, throttleMs);
         } catch (RuntimeException e) {
             reply.completeExceptionally(e);
+            return;
+        } finally {
+            call.scale().release();
+        }
+        reply.complete(written);
+    }
+
+    private static Reply reply(Call call, int correlationId, Message response, int throttleMs) {
+        try {
+            return Reply.of(
+                    call.api(),
+                    call.version(),
+                    correlationId,
+                    response,
+                    throttleMs,
+                    call.scale().maxBytes());
+        } catch (IndexOutOfBoundsException _) {
+            throw call.scale().tooLarge();
         }
     }
 

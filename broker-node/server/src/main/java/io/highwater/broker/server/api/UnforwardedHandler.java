@@ -3,6 +3,7 @@ package io.highwater.broker.server.api;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.runtime.controller.MetadataFullException;
 import io.highwater.broker.server.runtime.controller.NotControllerException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +28,7 @@ public record UnforwardedHandler<Q extends Message, R extends Message>(
             if (cause instanceof NotControllerException) {
                 return refusal.apply(ErrorCode.NOT_CONTROLLER.code());
             }
-            if (cause instanceof DiskFullException) {
+            if (cause instanceof DiskFullException || cause instanceof MetadataFullException) {
                 return refusal.apply(ErrorCode.KAFKA_STORAGE_ERROR.code());
             }
             throw new CompletionException(cause);

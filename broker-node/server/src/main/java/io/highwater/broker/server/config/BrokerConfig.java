@@ -303,7 +303,8 @@ public final class BrokerConfig {
     }
 
     private void readForeign(String key, String value, List<String> problems) {
-        Optional<String> meant = Spelling.meant(key, Settings.ofBrokers().names());
+        Optional<String> meant =
+                Spelling.meant(key, Settings.ofBrokers().names()).filter(_ -> !ForeignKeys.isOfADistribution(key));
         if (meant.isPresent()) {
             boolean isSecret =
                     Settings.ofBrokers().find(meant.get()).orElseThrow().isSensitive();
@@ -380,6 +381,7 @@ public final class BrokerConfig {
     }
 
     private void checkCombinations(List<String> problems) {
+        warnOfSuperUsers();
         checkRoles(problems);
         checkSecurityProtocols(problems);
         checkVoters(problems);
@@ -387,6 +389,17 @@ public final class BrokerConfig {
         checkTimeouts(problems);
         checkRequestMemory(problems);
         warnOfReplicationFactors();
+    }
+
+    /// Apache Kafka starts with them as well, and such a user has no rights there either.
+    private void warnOfSuperUsers() {
+        for (String user : get(Settings.SUPER_USERS).split(";", -1)) {
+            if (user.strip().matches(".*[,\\s]User:.*")) {
+                warnings.add("super.users: %s is one name; semicolons stand between users".formatted(user.strip()));
+            } else if (!user.isBlank() && !user.strip().startsWith("User:")) {
+                warnings.add("super.users: %s is no user; write User:name".formatted(user.strip()));
+            }
+        }
     }
 
     private void checkRoles(List<String> problems) {

@@ -12,6 +12,7 @@ public final class NetworkMetrics {
     private final LongAdder rejected;
     private final LongAdder logins;
     private final LongAdder failedLogins;
+    private final LongAdder delayedHandshakes;
 
     public NetworkMetrics(MetricRegistry registry) {
         received = registry.counter("highwater_network_received_bytes_total", "Bytes that clients sent.");
@@ -25,6 +26,13 @@ public final class NetworkMetrics {
         rejected = registry.counter("highwater_connections_rejected_total", "Connections over a limit.");
         logins = registry.counter("highwater_logins_total", "SASL logins that succeeded, repeated ones included.");
         failedLogins = registry.counter("highwater_logins_failed_total", "SASL logins and TLS handshakes that failed.");
+        delayedHandshakes = registry.counter(
+                "highwater_handshakes_delayed_total",
+                "Steps of TLS handshakes that waited because there were too many.");
+    }
+
+    public void handshakeDelayed() {
+        delayedHandshakes.increment();
     }
 
     public void loggedIn() {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// One client: cuts what it sends into requests, works on several of them at a time, and answers in the order
 /// in which they came. Reading stops while too many requests are in flight or the client does not take its
 /// answers, so a slow client costs the memory of its limits and no more; and for a while after the client
-/// exceeded a quota, or while the large requests of all clients take too much memory.
+/// exceeded a quota, or while the requests of all clients take too much memory.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
@@ -39,6 +39,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// nothing before it closes.
     private static final long DRAIN_MS = 5_000;
 
+    /// Nothing tells a connection that its client has taken the answers.
+    private static final long RECOUNT_MS = 500;
+
     private final ClientConnection client;
     private final Dispatcher dispatcher;
     private final ConnectionSettings settings;
@@ -48,12 +51,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Runnable onClose;
     private final ReplyWriter replies;
     private final RequestRoom room;
+    private final Holdings holdings;
     /// The client has exceeded a quota.
     private final Pause throttled;
     /// The other connections have their turn.
     private final Pause givingWay;
 
     private final Pause awaitingRoom;
+    private final Pause recount;
+
+    /// Of the replies that wait for those before them.
+    private long readyBytes;
+
     private boolean serving;
     private boolean servesSoon;
     private boolean hasInputEnded;
@@ -67,6 +76,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             ConnectionSettings settings,
             NetworkMetrics metrics,
             FrameCutter frames,
+            Holdings holdings,
             Runnable onClose) {
         this.client = client;
         this.dispatcher = dispatcher;
@@ -75,16 +85,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.frames = frames;
         this.onClose = onClose;
         this.replies = new ReplyWriter(metrics);
-        this.room = new RequestRoom(settings.memory(), client.shard());
+        this.room = new RequestRoom(client.shard());
+        this.holdings = holdings;
+        this.recount = new Pause(client.shard());
         this.throttled = new Pause(client.shard());
         this.givingWay = new Pause(client.shard());
         this.awaitingRoom = new Pause(client.shard());
     }
 
     /// A request and, sooner or later, its reply.
-    private static final class Exchange {
+    private final class Exchange {
         final ByteBuf frame;
         final RequestMemory.@Nullable Claim claim;
+
+        /// Of a frame without a claim, which counts for the connection instead.
+        final int heldBytes;
+
         final AtomicBoolean isReleased = new AtomicBoolean();
 
         @Nullable
@@ -93,6 +109,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         Exchange(ByteBuf frame, RequestMemory.@Nullable Claim claim) {
             this.frame = frame;
             this.claim = claim;
+            this.heldBytes = claim == null ? frame.readableBytes() : 0;
+            holdings.add(heldBytes);
         }
 
         /// Any thread; only the first call counts.
@@ -101,6 +119,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 return;
             }
             frame.release();
+            holdings.add(-heldBytes);
             if (claim != null) {
                 claim.release();
             }
@@ -112,6 +131,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         lastActiveMs = client.shard().monotonicMs();
         watchIdleness(context, settings.maxIdleMs());
+        holdings.begin(() -> cutOff(context, "it held most when the memory for connections was full"));
     }
 
     @Override
@@ -156,6 +176,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         throttled.cancel();
         awaitingRoom.cancel();
+        recount.cancel();
         onClose.run();
     }
 
@@ -186,7 +207,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 }
             }
             mayRead = !closed && mayServe(context) && hasRoom(context);
-        } catch (FrameViolationException | RefusedRequestException e) {
+        } catch (FrameViolationException e) {
             refuse(context, e);
         } finally {
             serving = false;
@@ -198,6 +219,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
             context.channel().config().setAutoRead(mayRead);
             // Last, because a client that has taken its answers is served and read again from in here.
             replies.flush(context);
+            count(context);
+        }
+    }
+
+    private void count(ChannelHandlerContext context) {
+        if (closed) {
+            return;
+        }
+        long unsentBytes = replies.unsentBytes(context);
+        long bufferBytes = (room.hasClaim() ? 0 : frames.bufferBytes()) + readyBytes + unsentBytes;
+        if (holdings.count(inOrder.size(), bufferBytes) && unsentBytes > 0 && !recount.isOn()) {
+            recount.take(RECOUNT_MS, () -> count(context));
         }
     }
 
@@ -208,16 +241,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Whether the rest of the current request may be read. If not, the connection asks again soon.
     private boolean hasRoom(ChannelHandlerContext context) throws FrameViolationException {
-        boolean isAdmitted = room.admits(frames, () -> cutOff(context));
+        boolean isAdmitted = room.admits(
+                holdings.largeRequests(),
+                frames,
+                () -> cutOff(context, "its unfinished request held memory for which others waited"));
         if (!isAdmitted && !awaitingRoom.isOn()) {
             awaitingRoom.take(ROOM_RETRY_MS, () -> serve(context));
         }
         return isAdmitted;
     }
 
-    private void cutOff(ChannelHandlerContext context) {
+    private void cutOff(ChannelHandlerContext context, String reason) {
         if (!closed) {
-            refuse(context, new FrameViolationException("its unfinished request held memory for which others waited"));
+            refuse(context, new FrameViolationException(reason));
         }
     }
 
@@ -225,7 +261,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return !throttled.isOn()
                 && !givingWay.isOn()
                 && inOrder.size() < (dispatcher.loginFrameBytes().isPresent() ? 1 : settings.maxRequestsInFlight())
-                && context.channel().isWritable();
+                && context.channel().isWritable()
+                && (inOrder.isEmpty() || !holdings.shouldWait());
     }
 
     private void serveOne(ChannelHandlerContext context, ByteBuf frame) {
@@ -235,7 +272,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             reply = dispatcher.dispatch(client, frame, exchange::releaseRequest);
         } catch (RuntimeException e) {
             exchange.releaseRequest();
-            throw e;
+            giveUp(context, e);
+            return;
         }
         inOrder.addLast(exchange);
         reply.whenComplete((value, error) -> client.shard().run(() -> complete(context, exchange, value, error)));
@@ -253,7 +291,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         exchange.reply = reply;
+        readyBytes += reply.bytesInMemory();
         writeWhatIsReady(context);
+        if (!inOrder.isEmpty()) {
+            count(context);
+        }
         if (serving || closed || servesSoon) {
             return;
         }
@@ -273,6 +315,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         Reply reply = nextReply();
         while (reply != null) {
             inOrder.removeFirst();
+            readyBytes -= reply.bytesInMemory();
             replies.write(context, reply);
             if (reply.throttleMs() > 0) {
                 throttled.take(reply.throttleMs(), () -> {
@@ -296,7 +339,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void giveUp(ChannelHandlerContext context, @Nullable Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause instanceof RefusedRequestException refused) {
-            refuse(context, refused);
+            if (!closed) {
+                refuse(context, refused);
+            }
         } else {
             LOG.atError().addKeyValue("connection", client).setCause(cause).log("a request failed");
             close(context);
@@ -326,6 +371,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void dropWaiting() {
         frames.close();
         room.release();
+        holdings.close();
         for (Exchange exchange : inOrder) {
             if (exchange.reply != null) {
                 exchange.reply.release();

@@ -5,8 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// Counts the open connections of the node, all together and by address. Shared by all shards: a limit for the whole
-/// node cannot be kept by one of them. The limits may change at any time; existing connections stay.
+/// Counts the connections that have logged in or need no login, all together and by address. Shared by all shards: a
+/// limit for the whole node cannot be kept by one of them. The limits may change at any time; existing connections
+/// stay.
 final class ConnectionLimits {
     private final LongSupplier max;
     private final LongSupplier maxPerAddress;
@@ -34,9 +35,5 @@ final class ConnectionLimits {
     void close(InetAddress address) {
         open.decrementAndGet();
         byAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
-    }
-
-    int open() {
-        return open.get();
     }
 }

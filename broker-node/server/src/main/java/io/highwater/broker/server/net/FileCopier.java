@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -18,6 +19,9 @@ import java.util.List;
 /// Thread-safety: none; owned by the event loop of its channel.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 final class FileCopier extends ChannelDuplexHandler {
+    /// Lower than without TLS, because what waits here is in memory.
+    static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(128 * 1024, 256 * 1024);
+
     /// Eight TLS records: still in the processor's cache when they are encrypted.
     private static final int PIECE_BYTES = 128 * 1024;
 
@@ -27,6 +31,11 @@ final class FileCopier extends ChannelDuplexHandler {
     private int sentBytes;
     private boolean isSending;
     private boolean hasFailed;
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        context.channel().config().setWriteBufferWaterMark(WATER_MARKS);
+    }
 
     /// @param promise must be the void one
     @Override

@@ -87,6 +87,11 @@ final class FrameCutter {
         return pending.readableBytes();
     }
 
+    /// The size of the buffer that this takes.
+    int bufferBytes() {
+        return pending.capacity();
+    }
+
     void close() {
         pending.release();
         pending = Unpooled.EMPTY_BUFFER;

@@ -5,6 +5,7 @@ import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.api.Reply;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.epoll.EpollChannelOption;
 
@@ -13,9 +14,15 @@ import io.netty.channel.epoll.EpollChannelOption;
 /// Thread-safety: none; owned by the event loop of the channel.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 final class ReplyWriter {
+    /// What the channel keeps for each part that waits.
+    private static final int PART_BYTES = 300;
+
     private final NetworkMetrics metrics;
     private boolean hasUnflushedReply;
     private boolean hasUnflushedSlice;
+
+    /// Of the replies since the channel was last seen empty.
+    private long bytesInMemory;
 
     ReplyWriter(NetworkMetrics metrics) {
         this.metrics = metrics;
@@ -23,11 +30,24 @@ final class ReplyWriter {
 
     /// Takes over the parts of the reply.
     void write(ChannelHandlerContext context, Reply reply) {
+        bytesInMemory = unsentBytes(context)
+                + reply.bytesInMemory()
+                + (long) PART_BYTES * reply.parts().size();
         for (Object part : reply.parts()) {
             context.write(message(context, part), context.voidPromise());
         }
         // Last, because a part that passes the water mark causes a flush in between.
         hasUnflushedReply = true;
+    }
+
+    /// At most how much memory the replies take that the client has not taken yet.
+    long unsentBytes(ChannelHandlerContext context) {
+        Channel channel = context.channel();
+        if (bytesInMemory > 0
+                && channel.bytesBeforeUnwritable() > channel.config().getWriteBufferHighWaterMark()) {
+            bytesInMemory = 0;
+        }
+        return bytesInMemory;
     }
 
     private Object message(ChannelHandlerContext context, Object part) {
@@ -43,6 +63,7 @@ final class ReplyWriter {
             case FileRecords records
             when context.pipeline().get(FileCopier.class) != null -> {
                 metrics.sentByCopy(records.sizeInBytes());
+                bytesInMemory += Math.min(records.sizeInBytes(), FileCopier.WATER_MARKS.high());
                 yield records;
             }
             case FileRecords records -> {

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.net;
 
+import io.highwater.broker.core.limit.Usage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -27,10 +28,12 @@ final class RequestMemory {
 
     private final long limit;
     private final Set<Claim> unfinished = new LinkedHashSet<>();
+    private final Usage usage;
     private long used;
 
     /// @param limit in bytes
-    RequestMemory(long limit) {
+    RequestMemory(long limit, Usage usage) {
+        this.usage = usage;
         this.limit = limit;
     }
 
@@ -52,6 +55,7 @@ final class RequestMemory {
             return Optional.empty();
         }
         used += bytes;
+        usage.changed(bytes);
         var claim = new Claim(bytes, nowMs, cutOff);
         unfinished.add(claim);
         return Optional.of(claim);
@@ -115,6 +119,7 @@ final class RequestMemory {
                 if (!released) {
                     released = true;
                     used -= bytes;
+                    usage.changed(-bytes);
                     unfinished.remove(this);
                 }
             }
@@ -130,6 +135,7 @@ final class RequestMemory {
         }
 
         private void takeBack() {
+            usage.refused("any");
             release();
             cutOff.run();
         }

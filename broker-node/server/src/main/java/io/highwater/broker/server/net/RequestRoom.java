@@ -7,19 +7,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; owned by the shard of the connection.
 final class RequestRoom {
-    private final RequestMemory memory;
+
     private final Shard shard;
     private RequestMemory.@Nullable Claim claim;
 
-    RequestRoom(RequestMemory memory, Shard shard) {
-        this.memory = memory;
+    RequestRoom(Shard shard) {
         this.shard = shard;
     }
 
     /// Whether the rest of the current request may be read.
     ///
     /// @param cutOff runs on the shard when the request has held its room for too long
-    boolean admits(FrameCutter frames, Runnable cutOff) throws FrameViolationException {
+    boolean admits(RequestMemory memory, FrameCutter frames, Runnable cutOff) throws FrameViolationException {
         int bytes = frames.awaitedBytes();
         if (bytes <= RequestMemory.SMALL_BYTES) {
             return true;
@@ -31,6 +30,10 @@ final class RequestRoom {
         if (claim != null) {
             claim.received(frames.pendingBytes());
         }
+        return claim != null;
+    }
+
+    boolean hasClaim() {
         return claim != null;
     }
 

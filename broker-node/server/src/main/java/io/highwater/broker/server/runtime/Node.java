@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime;
 
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TopicMetrics;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.group.Groups;
@@ -16,6 +17,7 @@ import io.highwater.broker.server.runtime.shard.Shards;
 /// @param quotas        what clients may use
 /// @param traffic       counts what clients write and read
 /// @param fetchMaxBytes most bytes that one fetch may return
+/// @param limits        how much clients may make the node hold
 public record Node(
         Shards shards,
         ClusterMetadata metadata,
@@ -23,4 +25,5 @@ public record Node(
         Groups groups,
         ClientQuotas quotas,
         TopicMetrics traffic,
-        int fetchMaxBytes) {}
+        int fetchMaxBytes,
+        Limits limits) {}

@@ -44,6 +44,25 @@ class StatusPageTest {
     }
 
     @Test
+    void requestsThatNeverEndAreFewAndSmall() throws Exception {
+        try (StatusPage page = page(Duration.ofMinutes(1));
+                var endless = new Socket(InetAddress.getLoopbackAddress(), page.port())) {
+            endless.getOutputStream().write(("GET /" + "a".repeat(40_000)).getBytes(US_ASCII));
+            await().until(() -> isCutOff(endless));
+            var silent = new ArrayList<Socket>();
+            while (silent.size() < 100) {
+                silent.add(new Socket(InetAddress.getLoopbackAddress(), page.port()));
+            }
+
+            assertThat(get(page, "/health")).contains("UP");
+            assertThat(silent.getFirst().getInputStream().read()).isNegative();
+            for (Socket client : silent) {
+                client.close();
+            }
+        }
+    }
+
+    @Test
     void aGaugeThatFailsLeavesTheOthersOnThePage() throws Exception {
         registry.gauge("late", "Not there yet.", () -> {
             throw new IllegalStateException("the node is still starting");

@@ -2,10 +2,12 @@ package io.highwater.broker.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.RefusedRequestException;
 import io.highwater.broker.server.api.Reply;
+import io.highwater.broker.server.limit.ConnectionMemory;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.runtime.shard.ManualShard;
@@ -24,19 +26,19 @@ class ConnectionTest {
 
     private final List<CompletableFuture<Reply>> replies = new ArrayList<>();
     private final ManualShard shard = new ManualShard();
-    private final RequestMemory memory = new RequestMemory(LARGE_BYTES);
+    private final RequestMemory memory = new RequestMemory(LARGE_BYTES, Usage.UNWATCHED);
     private final EmbeddedChannel channel = channel((_, _) -> {
         replies.add(new CompletableFuture<>());
         return replies.getLast();
     });
 
     private EmbeddedChannel channel(Dispatcher dispatcher) {
-        return new EmbeddedChannel(new Connection(
-                new ClientConnection(1, shard, "PLAINTEXT", InetAddress.getLoopbackAddress()),
+        var client = new ClientConnection(1, shard, "PLAINTEXT", InetAddress.getLoopbackAddress());
+ return new EmbeddedChannel(new Connection(client,
                 dispatcher,
-                new ConnectionSettings(LARGE_BYTES, 10, -1, memory),
+                new ConnectionSettings(LARGE_BYTES, 10, -1),
                 new NetworkMetrics(new MetricRegistry()),
-                new FrameCutter(LARGE_BYTES, Unpooled.buffer().alloc()),
+                new FrameCutter(LARGE_BYTES, Unpooled.buffer().alloc()), new Holdings(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
                 () -> {}));
     }
 

@@ -2,8 +2,7 @@ package io.highwater.broker.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.broker.server.metrics.MetricRegistry;
-import io.highwater.broker.server.metrics.NetworkMetrics;
+import io.highwater.broker.core.limit.Usage;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PendingLoginsTest {
     @Test
     void theOldestStrangerMakesRoomAndAUserStays() {
-        var pending = new PendingLogins(256 * 1024, new NetworkMetrics(new MetricRegistry()));
+        var pending = new PendingLogins(2, Usage.UNWATCHED);
         List<EmbeddedChannel> channels =
                 Stream.generate(EmbeddedChannel::new).limit(4).toList();
         pending.add(channels.getFirst());

@@ -3,13 +3,14 @@ package io.highwater.broker.server.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.broker.core.limit.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RequestMemoryTest {
-    private final RequestMemory memory = new RequestMemory(1_000_000);
+    private final RequestMemory memory = new RequestMemory(1_000_000, Usage.UNWATCHED);
     private final List<String> cutOff = new ArrayList<>();
 
     @Test

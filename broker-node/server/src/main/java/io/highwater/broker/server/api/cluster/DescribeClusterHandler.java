@@ -48,22 +48,27 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
     @Override
     public CompletionStage<DescribeClusterResponse> handle(Call call, DescribeClusterRequest request) {
         var response = new DescribeClusterResponse().clusterId(clusterId).controllerId(metadata.controllerId(nodeId));
-        if (request.endpointType() == CONTROLLERS
-                && controllerListeners.contains(call.connection().listener())) {
-            if (!call.rights().allow(ALTER)) {
-                return CompletableFuture.completedFuture(new DescribeClusterResponse()
-                        .errorCode(call.code(ErrorCode.CLUSTER_AUTHORIZATION_FAILED))
-                        .errorMessage(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.message()));
-            }
-            return quorum.status().thenApply(status -> controllers(response, status));
+        byte served = controllerListeners.contains(call.connection().listener()) ? CONTROLLERS : BROKERS;
+        if (served == CONTROLLERS && !call.rights().allow(ALTER)) {
+            return refusal(
+                    call, ErrorCode.CLUSTER_AUTHORIZATION_FAILED, ErrorCode.CLUSTER_AUTHORIZATION_FAILED.message());
         }
-        if (request.endpointType() != BROKERS) {
-            return CompletableFuture.completedFuture(response.endpointType(request.endpointType())
-                    .errorCode(call.code(ErrorCode.MISMATCHED_ENDPOINT_TYPE))
-                    .errorMessage("This is a broker's listener; the controller inside this node has none."));
+        if (request.endpointType() != BROKERS && request.endpointType() != CONTROLLERS) {
+            return refusal(
+                    call, ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, "Unsupported endpoint type " + request.endpointType());
+        }
+        if (request.endpointType() != served) {
+            return refusal(
+                    call,
+                    call.version() == 0 ? ErrorCode.INVALID_REQUEST : ErrorCode.MISMATCHED_ENDPOINT_TYPE,
+                    "The request was sent to an endpoint of type %s, but we wanted an endpoint of type %s"
+                            .formatted(name(served), name(request.endpointType())));
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.clusterAuthorizedOperations(call.rights().clusterBits());
+        }
+        if (served == CONTROLLERS) {
+            return quorum.status().thenApply(status -> controllers(response, status));
         }
         for (BrokerImage broker : metadata.image().brokers().values()) {
             if (broker.isActive() || request.includeFencedBrokers()) {
@@ -78,6 +83,16 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
             }
         }
         return CompletableFuture.completedFuture(response);
+    }
+
+    private static String name(byte endpointType) {
+        return endpointType == BROKERS ? "BROKER" : "CONTROLLER";
+    }
+
+    /// With the id of the cluster: a new node learns it so, at any kind of listener.
+    private CompletionStage<DescribeClusterResponse> refusal(Call call, ErrorCode error, String message) {
+        return CompletableFuture.completedFuture(
+                new DescribeClusterResponse().clusterId(clusterId).errorCode(call.code(error)).errorMessage(message));
     }
 
     /// Tools that begin at a controller want to know the others.

@@ -21,6 +21,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +50,10 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
 
     @Override
     public CompletionStage<DescribeLogDirsResponse> handle(Call call, DescribeLogDirsRequest request) {
+        Predicate<TopicPartition> isWanted = wanted(request.topics());
         return node.partitions().askAll(call.shard(), this::replicas).thenApply(all -> {
             List<Replica> wanted = Stream.concat(all.stream().flatMap(List::stream), notOpen(all))
-                    .filter(replica -> isWanted(request.topics(), replica.id()))
+                    .filter(replica -> isWanted.test(replica.id()))
                     .sorted(Comparator.comparing(
                                     (Replica replica) -> replica.id().topic())
                             .thenComparingInt(replica -> replica.id().partition()))
@@ -84,11 +87,13 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
                 .flatMap(id -> storage.pathOf(id).stream().map(path -> new Replica(path, id, 0, 0, false)));
     }
 
-    private static boolean isWanted(@Nullable List<DescribableLogDirTopic> topics, TopicPartition id) {
+    private static Predicate<TopicPartition> wanted(@Nullable List<DescribableLogDirTopic> topics) {
         return topics == null
-                || topics.stream()
-                        .anyMatch(topic -> topic.topic().equals(id.topic())
-                                && topic.partitions().contains(id.partition()));
+                ? _ -> true
+                : topics.stream()
+                        .flatMap(topic ->
+                                topic.partitions().stream().map(index -> new TopicPartition(topic.topic(), index)))
+                        .collect(Collectors.toSet())::contains;
     }
 
     private static DescribeLogDirsResult describeFailed(Path path) {

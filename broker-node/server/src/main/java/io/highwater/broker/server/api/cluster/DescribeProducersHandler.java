@@ -17,12 +17,16 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.api.PartitionQuestions;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
+import java.util.HashSet;
 import java.util.concurrent.CompletionStage;
 
 /// The idempotent producers that a partition remembers, with their open transactions (KIP-664).
 public final class DescribeProducersHandler implements Handler<DescribeProducersRequest, DescribeProducersResponse> {
     private static final Api<DescribeProducersRequest, DescribeProducersResponse> API =
             Api.of(ApiKey.DESCRIBE_PRODUCERS, 0, 0, DescribeProducersRequest::read);
+
+    /// What one producer takes in the answer.
+    private static final int PRODUCER_BYTES = 100;
 
     private final Node node;
 
@@ -38,9 +42,12 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
     @Override
     public CompletionStage<DescribeProducersResponse> handle(Call call, DescribeProducersRequest request) {
         var questions = new PartitionQuestions<Integer>();
+        var seen = new HashSet<TopicPartition>();
         request.topics().forEach(topic -> {
             questions.topic(topic.name());
-            topic.partitionIndexes().forEach(index -> questions.ask(index, index));
+            topic.partitionIndexes().stream()
+                    .filter(index -> seen.add(new TopicPartition(topic.name(), index)))
+                    .forEach(index -> questions.ask(index, index));
         });
         return questions
                 .answers(
@@ -62,7 +69,10 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
             ErrorCode missing = node.metadata().missing(id);
             return response.errorCode(call.code(missing)).errorMessage("%s: %s".formatted(id, missing.message()));
         }
-        partition.visitProducers(producer -> response.activeProducers().add(describe(producer)));
+        partition.visitProducers(producer -> {
+            call.scale().accept(PRODUCER_BYTES);
+            response.activeProducers().add(describe(producer));
+        });
         return response;
     }
 
@@ -71,7 +81,7 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
                 .producerId(producer.producerId())
                 .producerEpoch(producer.epoch())
                 .lastSequence(producer.lastSequence())
-                .lastTimestamp(producer.lastTimestampMs())
+                .lastTimestamp(producer.lastRecordTimestampMs())
                 .coordinatorEpoch(producer.coordinatorEpoch())
                 .currentTxnStartOffset(producer.currentTxnFirstOffset());
     }

@@ -6,17 +6,20 @@ import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.DescribeQuorumRequest;
 import io.highwater.broker.protocol.message.DescribeQuorumResponse;
 import io.highwater.broker.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.highwater.broker.protocol.message.DescribeQuorumResponse.ReplicaState;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
 import java.util.Comparator;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /// The quorum of the metadata log as its leader sees it: voters, observers, and the position of each
 /// (KIP-595, KIP-836, KIP-853).
@@ -42,9 +45,9 @@ public record DescribeQuorumHandler(Quorum quorum) implements Handler<DescribeQu
 
     private static DescribeQuorumResponse describe(Call call, DescribeQuorumRequest request, QuorumStatus status) {
         var response = new DescribeQuorumResponse();
-        for (DescribeQuorumRequest.TopicData topic : request.topics()) {
+        for (var topic : Entries.once(request.topics(), DescribeQuorumRequest.TopicData::topicName)) {
             var described = new DescribeQuorumResponse.TopicData().topicName(topic.topicName());
-            topic.partitions()
+            Entries.once(topic.partitions(), DescribeQuorumRequest.PartitionData::partitionIndex)
                     .forEach(partition -> described
                             .partitions()
                             .add(describe(call, topic.topicName(), partition.partitionIndex(), status)));
@@ -52,6 +55,12 @@ public record DescribeQuorumHandler(Quorum quorum) implements Handler<DescribeQu
         }
         if (call.version() >= FIRST_WITH_NODES) {
             status.voters().voters().forEach(voter -> response.nodes().add(node(voter)));
+        } else {
+            response.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .flatMap(partition ->
+                            Stream.concat(partition.currentVoters().stream(), partition.observers().stream()))
+                    .forEach(replica -> replica.replicaDirectoryId(Uuid.ZERO));
         }
         return response;
     }

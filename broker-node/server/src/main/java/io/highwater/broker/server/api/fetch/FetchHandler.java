@@ -2,14 +2,20 @@ package io.highwater.broker.server.api.fetch;
 
 import static io.highwater.broker.core.controller.security.AclOperation.CLUSTER_ACTION;
 
+import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.security.AclOperation;
+import io.highwater.broker.core.controller.security.ResourceType;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
+import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import java.util.List;
@@ -44,11 +50,14 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
         this.racks = new Racks(node.metadata(), settings.nodeId());
         this.toNearest = settings.toNearest();
         int shards = node.shards().all().size();
+        Budget ofConsumers = node.limits().budget(Limit.FETCH_SESSIONS);
+        Budget ofFollowers = node.limits().budget(Limit.REPLICA_SESSIONS);
         this.sessions = node.shards().all().stream()
-                .map(shard -> new FetchSessions(shard::run, Math.ceilDiv(settings.sessionSlots(), shards), random))
+                .map(shard -> new FetchSessions(
+                        shard::run, Math.ceilDiv(settings.sessionSlots(), shards), ofConsumers, random))
                 .toList();
         this.replicas = node.shards().all().stream()
-                .map(shard -> new ReplicaSessions(node, shard, settings.throttle(), random))
+                .map(shard -> new ReplicaSessions(node, shard, settings.throttle(), ofFollowers, random))
                 .toList();
     }
 
@@ -67,11 +76,24 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
             return replicas.get(call.shard().id()).fetch(call, request);
         }
         FetchSessions.Context context = sessions.get(call.shard().id())
-                .begin(request, call.version(), call.shard().monotonicMs());
+                .begin(
+                        request,
+                        call.version(),
+                        new FetchSessions.Reader(call.user(), key -> mayRead(call, key)),
+                        call.shard().monotonicMs());
         if (context.error() != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(new FetchResponse().errorCode(call.code(context.error())));
         }
         return new FetchOperation(node, call, request, context, racks, toNearest ? request.rackId() : "").start();
+    }
+
+    private boolean mayRead(Call call, FetchTarget.Key key) {
+        MetadataImage image = node.metadata().image();
+        return (key.topicId().equals(Uuid.ZERO) ? image.topic(key.topic()) : image.topic(key.topicId()))
+                .filter(topic -> key.partition() >= 0
+                        && key.partition() < topic.partitions().size())
+                .filter(topic -> call.rights().has(AclOperation.READ, ResourceType.TOPIC, topic.name()))
+                .isPresent();
     }
 
     private static FetchResponse denial(Call call, FetchRequest request) {

@@ -35,6 +35,10 @@ final class FetchOperation implements FetchWaiter {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
 
+    /// A connection that is not read cannot tell that its client has gone. An answer finds it out.
+    private static final int MAX_WAIT_MS = 30_000;
+
+
     /// Older consumers know nothing of reading from a follower (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
 
@@ -103,8 +107,7 @@ final class FetchOperation implements FetchWaiter {
         this.leaderOnly = call.version() < FIRST_FROM_FOLLOWERS;
         this.deadlineMs = Beat.deadlineMs(
                 call.shard().monotonicMs(),
-                request.maxWaitMs(),
-                call.connection().id());
+                Math.min(request.maxWaitMs(), MAX_WAIT_MS), call.connection().id());
     }
 
     CompletionStage<FetchResponse> start() {

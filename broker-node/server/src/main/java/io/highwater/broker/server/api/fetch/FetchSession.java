@@ -115,6 +115,10 @@ final class FetchSession {
         return entries.size();
     }
 
+    boolean has(FetchTarget.Key key) {
+        return entries.containsKey(key);
+    }
+
     long lastUsedMs() {
         return lastUsedMs;
     }

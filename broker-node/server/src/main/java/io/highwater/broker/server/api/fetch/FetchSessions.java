@@ -1,16 +1,24 @@
 package io.highwater.broker.server.api.fetch;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.FetchRequest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// The fetch sessions of one shard. A client that comes back on a connection of another shard is told that its session
 /// is unknown, and begins a new one; that costs it one full request.
+///
+/// A session is only a short cut: a client without one names all its partitions in each request. So there is none for a
+/// client that names a partition that it cannot read, or whose user has no room.
 ///
 /// Thread-safety: none; owned by the shard.
 final class FetchSessions {
@@ -21,17 +29,33 @@ final class FetchSessions {
     /// A session that was not used for this long makes room for a new one.
     private static final long EVICTION_MS = 120_000;
 
+    /// What a session takes on the heap, and each of its partitions.
+    static final int SESSION_BYTES = 600;
+
+    static final int PARTITION_BYTES = 280;
+
     private final Executor shard;
     private final int slots;
+    private final Budget budget;
     private final RandomGenerator random;
-    private final Map<Integer, FetchSession> sessions = new HashMap<>();
+    private final Map<Integer, Kept> sessions = new LinkedHashMap<>();
 
+    /// @param budget shared with the other shards
     /// @param random for the ids
-    FetchSessions(Executor shard, int slots, RandomGenerator random) {
+    FetchSessions(Executor shard, int slots, Budget budget, RandomGenerator random) {
         this.shard = shard;
         this.slots = slots;
+        this.budget = budget;
         this.random = random;
     }
+
+    /// The client of a request.
+    ///
+    /// @param mayRead whether a partition exists and the client has the right to it
+    record Reader(String user, Predicate<FetchTarget.Key> mayRead) {}
+
+    /// @param bytes what the budget counts for it
+    private record Kept(FetchSession session, String user, long bytes) {}
 
     /// What one request asks for, session considered.
     ///
@@ -43,41 +67,54 @@ final class FetchSessions {
         }
     }
 
-    Context begin(FetchRequest request, short version, long nowMs) {
+    Context begin(FetchRequest request, short version, Reader reader, long nowMs) {
         boolean byTopicId = version >= FIRST_VERSION_BY_TOPIC_ID;
         int epoch = request.sessionEpoch();
-        if (epoch == FIRST_EPOCH || epoch == LAST_EPOCH) {
-            close(request.sessionId());
-            List<FetchTarget> targets = targets(request);
-            boolean isKept = epoch == FIRST_EPOCH && !targets.isEmpty() && (sessions.size() < slots || makeRoom(nowMs));
-            var session = new FetchSession(shard, isKept ? unusedId() : FetchSession.NO_ID, byTopicId, nowMs);
-            session.update(targets, List.of());
-            if (isKept) {
-                sessions.put(session.id(), session);
-            }
-            return new Context(ErrorCode.NONE, session, true);
+        Kept known = sessions.get(request.sessionId());
+        Kept own = known != null && known.user().equals(reader.user()) ? known : null;
+        if (epoch != FIRST_EPOCH && epoch != LAST_EPOCH) {
+            return own == null
+                    ? failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND)
+                    : resume(own, request, byTopicId, reader, nowMs);
         }
-        return resume(request, byTopicId, nowMs);
+        if (own != null) {
+            close(own);
+        }
+        List<FetchTarget> targets = targets(request);
+        long bytes = bytes(targets.size());
+        boolean isKept = epoch == FIRST_EPOCH
+                && !targets.isEmpty()
+                && targets.stream().map(FetchTarget::key).allMatch(reader.mayRead())
+                && (sessions.size() < slots || freeSlot(reader.user(), nowMs))
+                && take(reader.user(), bytes, nowMs);
+        var session = new FetchSession(shard, isKept ? unusedId() : FetchSession.NO_ID, byTopicId, nowMs);
+        session.update(targets, List.of());
+        if (isKept) {
+            sessions.put(session.id(), new Kept(session, reader.user(), bytes));
+        }
+        return new Context(ErrorCode.NONE, session, true);
     }
 
     int size() {
         return sessions.size();
     }
 
-    private Context resume(FetchRequest request, boolean byTopicId, long nowMs) {
-        FetchSession session = sessions.get(request.sessionId());
-        if (session == null) {
-            return failed(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
-        }
+    private Context resume(Kept kept, FetchRequest request, boolean byTopicId, Reader reader, long nowMs) {
+        FetchSession session = kept.session();
         if (session.isByTopicId() != byTopicId) {
             return failed(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
         }
         if (!session.advance(request.sessionEpoch(), nowMs)) {
             return failed(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
         }
-        session.update(targets(request), request.forgottenTopicsData());
-        if (session.size() == 0) {
-            close(session.id());
+        List<FetchTarget> targets = targets(request);
+        boolean mayRead = true;
+        for (FetchTarget target : targets) {
+            mayRead &= session.has(target.key()) || reader.mayRead().test(target.key());
+        }
+        session.update(targets, request.forgottenTopicsData());
+        if (session.size() == 0 || !mayRead || !resize(kept, nowMs)) {
+            close(kept);
         }
         return new Context(ErrorCode.NONE, session, false);
     }
@@ -86,25 +123,52 @@ final class FetchSessions {
         return new Context(error, new FetchSession(shard, FetchSession.NO_ID, false, 0), true);
     }
 
-    private void close(int id) {
-        FetchSession session = sessions.remove(id);
-        if (session != null) {
-            session.close();
-        }
+    private static long bytes(int partitions) {
+        return SESSION_BYTES + (long) PARTITION_BYTES * partitions;
     }
 
-    private boolean makeRoom(long nowMs) {
-        FetchSession oldest = null;
-        for (FetchSession session : sessions.values()) {
-            if (oldest == null || session.lastUsedMs() < oldest.lastUsedMs()) {
-                oldest = session;
-            }
+    private boolean resize(Kept kept, long nowMs) {
+        long bytes = bytes(kept.session().size());
+        if (bytes == kept.bytes()) {
+            return true;
         }
-        if (oldest == null || nowMs - oldest.lastUsedMs() < EVICTION_MS) {
-            return false;
+        boolean fits = take(kept.user(), bytes - kept.bytes(), nowMs);
+        if (fits) {
+            sessions.put(kept.session().id(), new Kept(kept.session(), kept.user(), bytes));
         }
-        close(oldest.id());
-        return true;
+        return fits;
+    }
+
+    private boolean take(String user, long bytes, long nowMs) {
+        if (!budget.hasRoom(user, bytes)) {
+            sessions.values().stream()
+                    .filter(kept -> isStale(kept, nowMs))
+                    .toList()
+                    .forEach(this::close);
+        }
+        return budget.tryTake(user, bytes);
+    }
+
+    /// A session makes room when it is stale, or when its user has more of them than the newcomer would have.
+    private boolean freeSlot(String user, long nowMs) {
+        var counts = new HashMap<String, Integer>();
+        sessions.values().forEach(kept -> counts.merge(kept.user(), 1, Integer::sum));
+        int own = counts.getOrDefault(user, 0);
+        Optional<Kept> leaving = sessions.values().stream()
+                .filter(kept -> isStale(kept, nowMs) || counts.getOrDefault(kept.user(), 0) > own + 1)
+                .min(Comparator.comparingLong(kept -> kept.session().lastUsedMs()));
+        leaving.ifPresent(this::close);
+        return leaving.isPresent();
+    }
+
+    private static boolean isStale(Kept kept, long nowMs) {
+        return nowMs - kept.session().lastUsedMs() >= EVICTION_MS;
+    }
+
+    private void close(Kept kept) {
+        sessions.remove(kept.session().id());
+        budget.add(kept.user(), -kept.bytes());
+        kept.session().close();
     }
 
     private int unusedId() {

@@ -35,16 +35,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
 /// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
-/// also waits for the rest of the producers' requests: see [Linger].
+/// also waits for the rest of the producers' requests: see [Linger] and [AnswerTime].
 ///
 /// Thread-safety: owned by the shard of the connection; partitions report from theirs.
 /// Source: KIP-227 (sessions), KIP-903 (broker epochs).
 final class ReplicaSession {
     private static final long UNTOLD = -1;
-    /// How long a follower that acknowledged records may wait to hear that all others have, too. It hears earlier when
-    /// there are more records. If it became the leader before, its readers would miss the last ones for a while.
-    private static final int NEWS_MS = 25;
-
     private final Node node;
     private final Shard shard;
     private final Alarm alarm;
@@ -73,13 +69,11 @@ final class ReplicaSession {
         final boolean full;
         final int maxBytes;
         final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
-        final long expiresMs;
-        /// From when on a new high watermark is reason enough for an answer.
-        final long newsMs;
+        final AnswerTime time;
 
         Fetch(Call call, FetchRequest request, boolean full, long nowMs) {
-            this.expiresMs = nowMs + request.maxWaitMs();
-            this.newsMs = request.topics().isEmpty() ? expiresMs : Math.min(expiresMs, nowMs + NEWS_MS);
+            this.time =
+                    AnswerTime.of(nowMs, request.maxWaitMs(), !request.topics().isEmpty());
             this.call = call;
             this.full = full;
             this.maxBytes = request.maxBytes();
@@ -98,6 +92,15 @@ final class ReplicaSession {
 
     int replica() {
         return replica;
+    }
+
+    /// How many partitions it would have with those of a request.
+    int sizeWith(List<FetchTarget> targets) {
+        int size = followed.size();
+        for (FetchTarget target : targets) {
+            size += followed.containsKey(target.key()) ? 0 : 1;
+        }
+        return size;
     }
 
     /// Whether the follower has had its first answer, and has not come back.
@@ -172,7 +175,7 @@ final class ReplicaSession {
     // --- a request
 
     /// @param full whether this request began the session: the answer names every partition
-    CompletionStage<FetchResponse> fetch(Call call, FetchRequest request, boolean full) {
+    CompletionStage<FetchResponse> fetch(Call call, FetchRequest request, List<FetchTarget> targets, boolean full) {
         if (!full && (current != null || request.sessionEpoch() != nextEpoch)) {
             return CompletableFuture.completedFuture(
                     new FetchResponse().errorCode(call.code(ErrorCode.INVALID_FETCH_SESSION_EPOCH)));
@@ -183,7 +186,7 @@ final class ReplicaSession {
             brokerEpoch = request.replicaState().replicaEpoch();
             followed.values().forEach(this::acknowledgeAgain);
         }
-        for (FetchTarget target : FetchSessions.targets(request)) {
+        for (FetchTarget target : targets) {
             Followed entry = followed.computeIfAbsent(target.key(), _ -> new Followed(target));
             entry.asked(target);
             due.add(entry);
@@ -234,6 +237,7 @@ final class ReplicaSession {
     void end() {
         followed.values().forEach(this::unwatch);
         followed.clear();
+        due.clear();
     }
 
     // --- reading
@@ -305,35 +309,48 @@ final class ReplicaSession {
 
     private void judge(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         long nowMs = shard.monotonicMs();
-        boolean isWorthAnAnswer = nowMs >= fetch.expiresMs || followed.isEmpty();
+        var finding = followed.isEmpty() ? AnswerTime.Finding.URGENT : AnswerTime.Finding.NOTHING;
+        boolean isWithheld = false;
         for (int index = 0; index < outcomes.size(); index++) {
-            looked.get(index).isNew = false;
-            isWorthAnAnswer |= isUrgent(outcomes.get(index))
-                    || hasDeleted(looked.get(index), outcomes.get(index))
-                    || (nowMs >= fetch.newsMs && isNews(looked.get(index), outcomes.get(index)));
+            Followed entry = looked.get(index);
+            entry.isNew = false;
+            isWithheld |= entry.isWithheld;
+            finding = finding.or(finding(entry, outcomes.get(index)));
         }
-
         boolean lingers = linger.holds(nowMs);
-        if (lingers) {
-            alarm.ringBy(linger.untilMs());
-        } else if (isWorthAnAnswer) {
+        long dueMs = fetch.time.dueMs(
+                finding,
+                lingers ? linger.untilMs() : nowMs,
+                isWithheld ? nowMs + throttle.waitMs(nowMs) : AnswerTime.NEVER,
+                nowMs);
+        if (dueMs == nowMs) {
             answer(fetch, looked, outcomes);
             return;
         }
+        putBack(fetch, looked, outcomes);
+        alarm.ringBy(dueMs);
+        parked = true;
+        // What was appended since the reading has woken no one.
+        if (lingers ? !linger.holds(nowMs) : urgent) {
+            read(fetch);
+        }
+    }
+
+    private void putBack(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         for (int index = 0; index < outcomes.size(); index++) {
             Followed entry = looked.get(index);
-            if (entry.isWithheld) {
-                alarm.ringBy(nowMs + Math.max(1, throttle.waitMs(nowMs)));
-            } else if (!fetch.full && !isNews(entry, outcomes.get(index))) {
+            if (!entry.isWithheld && !fetch.full && !isNews(entry, outcomes.get(index))) {
                 due.remove(entry);
             }
             outcomes.get(index).release();
         }
-        alarm.ringBy(nowMs < fetch.newsMs ? fetch.newsMs : fetch.expiresMs);
-        parked = true;
-        if (lingers ? !linger.holds(nowMs) : urgent) {
-            read(fetch);
+    }
+
+    private static AnswerTime.Finding finding(Followed entry, ReadOutcome outcome) {
+        if (isUrgent(outcome) || hasDeleted(entry, outcome)) {
+            return AnswerTime.Finding.URGENT;
         }
+        return isNews(entry, outcome) ? AnswerTime.Finding.NEWS : AnswerTime.Finding.NOTHING;
     }
 
     private static boolean isUrgent(ReadOutcome outcome) {

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.api.fetch;
 
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
@@ -7,8 +8,8 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Shard;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,50 +31,94 @@ final class ReplicaSessions {
     private final Shard shard;
     private final ReplicationThrottle throttle;
     private final Trickle trickle;
+    private final Budget budget;
     private final RandomGenerator random;
-    private final SequencedMap<Integer, ReplicaSession> sessions = new LinkedHashMap<>();
+    private final SequencedMap<Integer, Kept> sessions = new LinkedHashMap<>();
 
+    /// A session, and what the budget counts for it.
+    private static final class Kept {
+        final int id;
+        final ReplicaSession session;
+        final String owner;
+        long bytes;
+
+        Kept(int id, ReplicaSession session, String owner) {
+            this.id = id;
+            this.session = session;
+            this.owner = owner;
+        }
+    }
+
+    /// @param budget shared with the other shards
     /// @param random for the ids
-    ReplicaSessions(Node node, Shard shard, ReplicationThrottle throttle, RandomGenerator random) {
+    ReplicaSessions(Node node, Shard shard, ReplicationThrottle throttle, Budget budget, RandomGenerator random) {
         this.throttle = throttle;
         this.node = node;
         this.shard = shard;
         this.trickle = new Trickle(shard);
+        this.budget = budget;
         this.random = random;
     }
 
     CompletionStage<FetchResponse> fetch(Call call, FetchRequest request) {
-        if (request.sessionEpoch() == FIRST_EPOCH) {
-            return begin(request).fetch(call, request, true);
-        }
-        ReplicaSession session = sessions.get(request.sessionId());
-        if (session == null || session.replica() != request.replicaState().replicaId()) {
+        int replica = request.replicaState().replicaId();
+        boolean isFirst = request.sessionEpoch() == FIRST_EPOCH;
+        Kept kept = isFirst ? begin(replica, request.sessionId()) : sessions.get(request.sessionId());
+        List<FetchTarget> targets = FetchSessions.targets(request);
+        if (kept == null || kept.session.replica() != replica || !resize(kept, kept.session.sizeWith(targets))) {
             return CompletableFuture.completedFuture(
                     new FetchResponse().errorCode(call.code(ErrorCode.FETCH_SESSION_ID_NOT_FOUND)));
         }
-        return session.fetch(call, request, false);
+        return kept.session.fetch(call, request, targets, isFirst);
     }
 
-    private ReplicaSession begin(FetchRequest request) {
+    private Kept begin(int replica, int formerId) {
         int unused = 0;
-        for (Iterator<ReplicaSession> all = sessions.reversed().values().iterator(); all.hasNext(); ) {
-            ReplicaSession session = all.next();
-            boolean isOwnUnused = session.replica() == request.replicaState().replicaId() && session.isUnused();
-            unused += isOwnUnused ? 1 : 0;
-            if (session.isIdleFor(FORGOTTEN_NS) || (isOwnUnused && unused > MAX_UNUSED)) {
-                session.end();
-                all.remove();
+        for (Kept kept : List.copyOf(sessions.reversed().values())) {
+            boolean isOwn = kept.session.replica() == replica;
+            boolean isSpare = isOwn && kept.session.isUnused() && ++unused > MAX_UNUSED;
+            if (isSpare || kept.session.isIdleFor(FORGOTTEN_NS) || (isOwn && kept.id == formerId)) {
+                end(kept);
             }
-        }
-        ReplicaSession before = sessions.remove(request.sessionId());
-        if (before != null) {
-            before.end();
         }
         // Random: a follower whose new connection belongs to another shard must not meet the session of another one.
         int id = random.nextInt(1, Integer.MAX_VALUE);
-        var session = new ReplicaSession(
-                node, shard, throttle, trickle, id, request.replicaState().replicaId());
-        sessions.put(id, session);
-        return session;
+        // Ids that no broker has share one part, so that they leave room for the real followers.
+        String owner = node.metadata().image().brokers().containsKey(replica) ? "node " + replica : "unknown nodes";
+        var kept = new Kept(id, new ReplicaSession(node, shard, throttle, trickle, id, replica), owner);
+        Kept namesake = sessions.get(id);
+        if (namesake != null) {
+            end(namesake);
+        }
+        sessions.put(id, kept);
+        return kept;
+    }
+
+    /// A follower without room loses its oldest sessions, and this one if that is not enough.
+    private boolean resize(Kept kept, int partitions) {
+        long growth = FetchSessions.SESSION_BYTES + (long) FetchSessions.PARTITION_BYTES * partitions - kept.bytes;
+        if (growth == 0) {
+            return true;
+        }
+        for (Kept other : List.copyOf(sessions.values())) {
+            if (growth > 0
+                    && other.id != kept.id
+                    && other.owner.equals(kept.owner)
+                    && !budget.hasRoom(kept.owner, growth)) {
+                end(other);
+            }
+        }
+        if (!budget.tryTake(kept.owner, growth)) {
+            end(kept);
+            return false;
+        }
+        kept.bytes += growth;
+        return true;
+    }
+
+    private void end(Kept kept) {
+        sessions.remove(kept.id);
+        budget.add(kept.owner, -kept.bytes);
+        kept.session.end();
     }
 }

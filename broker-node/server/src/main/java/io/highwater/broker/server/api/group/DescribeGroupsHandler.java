@@ -10,6 +10,7 @@ import io.highwater.broker.protocol.message.DescribeGroupsResponse;
 import io.highwater.broker.protocol.message.DescribeGroupsResponse.DescribedGroup;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.group.Groups;
 import io.highwater.broker.server.runtime.shard.Gather;
@@ -34,7 +35,11 @@ public final class DescribeGroupsHandler implements Handler<DescribeGroupsReques
 
     @Override
     public CompletionStage<DescribeGroupsResponse> handle(Call call, DescribeGroupsRequest request) {
-        return Gather.gather(call.shard(), request.groups(), _ -> call.shard(), groupId -> describe(call, groupId))
+        return Gather.gather(
+                        call.shard(),
+                        Entries.once(request.groups(), id -> id),
+                        _ -> call.shard(),
+                        groupId -> describe(call, groupId))
                 .thenApply(described -> {
                     if (request.includeAuthorizedOperations()) {
                         described.stream()

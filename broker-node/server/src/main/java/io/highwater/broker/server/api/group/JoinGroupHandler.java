@@ -30,7 +30,11 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequest, JoinGro
         return groups.ask(
                 request.groupId(),
                 call.requester(),
-                (coordinator, context, nowMs) -> coordinator.onJoinGroup(request, context, nowMs),
+                (coordinator, context, nowMs) -> {
+ // It may wait for days, and what is kept of it counts for its group.
+ call.scale().release();
+ return coordinator.onJoinGroup(request, context, nowMs);
+ },
                 JoinGroupResponse.class,
                 error -> new JoinGroupResponse().errorCode(call.code(error)));
     }

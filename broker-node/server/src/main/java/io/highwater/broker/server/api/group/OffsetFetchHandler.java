@@ -15,6 +15,7 @@ import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchRespo
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopic;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.group.Groups;
@@ -48,8 +49,9 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
 
     @Override
     public CompletionStage<OffsetFetchResponse> handle(Call call, OffsetFetchRequest request) {
-        List<OffsetFetchRequestGroup> asked =
-                call.version() >= FIRST_WITH_GROUPS ? request.groups() : List.of(single(request));
+        List<OffsetFetchRequestGroup> asked = call.version() >= FIRST_WITH_GROUPS
+                ? Entries.once(request.groups(), OffsetFetchRequestGroup::groupId)
+                : List.of(single(request));
         return Gather.gather(call.shard(), asked, _ -> call.shard(), group -> fetch(call, request, group))
                 .thenApply(answers -> call.version() >= FIRST_WITH_GROUPS
                         ? new OffsetFetchResponse().groups(answers)

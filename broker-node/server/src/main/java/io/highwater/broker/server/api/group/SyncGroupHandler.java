@@ -30,7 +30,11 @@ public final class SyncGroupHandler implements Handler<SyncGroupRequest, SyncGro
         return groups.ask(
                 request.groupId(),
                 call.requester(),
-                (coordinator, context, nowMs) -> coordinator.onSyncGroup(request, context, nowMs),
+                (coordinator, context, nowMs) -> {
+ // It may wait for days, and what is kept of it counts for its group.
+ call.scale().release();
+ return coordinator.onSyncGroup(request, context, nowMs);
+ },
                 SyncGroupResponse.class,
                 error -> new SyncGroupResponse().errorCode(call.code(error)));
     }

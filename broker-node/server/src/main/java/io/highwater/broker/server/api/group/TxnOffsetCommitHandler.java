@@ -55,8 +55,8 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
     public CompletionStage<TxnOffsetCommitResponse> handle(Call call, TxnOffsetCommitRequest request) {
 
         boolean byId = call.version() >= FIRST_BY_TOPIC_ID;
-        var requester =
-                new Groups.Requester(byId ? COMMIT_BY_TOPIC_ID : COMMIT_BY_NAME, call.clientId(), call.clientHost());
+        var requester = new Groups.Requester(
+                byId ? COMMIT_BY_TOPIC_ID : COMMIT_BY_NAME, call.clientId(), call.clientHost(), call.user());
         var producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         Enlistment enlistment = enlistments.of(
                 request.transactionalId(),

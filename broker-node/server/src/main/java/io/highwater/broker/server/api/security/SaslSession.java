@@ -59,7 +59,7 @@ public final class SaslSession implements Dispatcher.Releasing {
     private final Dispatcher handlers;
     private final Executor blocking;
     private final NetworkMetrics metrics;
-    private final CompletableFuture<Void> firstLogin = new CompletableFuture<>();
+    private final CompletableFuture<Principal> firstLogin = new CompletableFuture<>();
 
     /// Null until the first login is complete.
     private @Nullable ClientConnection loggedIn;
@@ -81,8 +81,8 @@ public final class SaslSession implements Dispatcher.Releasing {
         this.metrics = metrics;
     }
 
-    /// Completes on the shard of the connection when the client has logged in.
-    public CompletionStage<Void> firstLogin() {
+    /// Completes on the shard of the connection with the user, when the client has logged in.
+    public CompletionStage<Principal> firstLogin() {
         return firstLogin;
     }
 
@@ -213,7 +213,7 @@ public final class SaslSession implements Dispatcher.Releasing {
             verifier = null;
             response.sessionLifetimeMs(lifetimeMs);
             metrics.loggedIn();
-            firstLogin.complete(null);
+            firstLogin.complete(user);
         }
         return CompletableFuture.completedFuture(reply.apply(response));
     }

@@ -46,7 +46,7 @@ public final class AlterConfigsHandler implements Handler<AlterConfigsRequest, A
                         .resourceName(resource.resourceName())
                         .errorCode(call.code(Denied.error(resource.resourceType())))
                         .errorMessage(Denied.messageOfChange(resource.resourceType())));
-        return host.decide(image -> controller.alterConfigs(image, request), NoRoom::alterConfigs)
+        return host.decide(image -> controller.alterConfigs(image, host.voterIds(), request), NoRoom::alterConfigs)
                 .thenApply(response -> {
                     response.responses().addAll(denied);
                     return response;

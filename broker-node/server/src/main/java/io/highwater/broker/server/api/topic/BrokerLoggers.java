@@ -3,7 +3,6 @@ package io.highwater.broker.server.api.topic;
 import io.highwater.broker.core.controller.ConfigResource;
 import io.highwater.broker.core.controller.config.ConfigSource;
 import io.highwater.broker.protocol.ErrorCode;
-import io.highwater.broker.protocol.message.DescribeConfigsRequest;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.highwater.broker.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.highwater.broker.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
@@ -40,22 +39,13 @@ public final class BrokerLoggers {
                 && request.resources().stream().allMatch(resource -> isLogger(resource.resourceType()));
     }
 
-    private static boolean isLogger(byte type) {
+    static boolean isLogger(byte type) {
         return ConfigResource.Type.of(type) == ConfigResource.Type.BROKER_LOGGER;
     }
 
     // ---- describe
 
-    /// Takes the resources that are loggers out of a request and answers them.
-    List<DescribeConfigsResult> describe(DescribeConfigsRequest request) {
-        var ofLoggers = request.resources().stream()
-                .filter(resource -> isLogger(resource.resourceType()))
-                .toList();
-        request.resources().removeAll(ofLoggers);
-        return ofLoggers.stream().map(this::describe).toList();
-    }
-
-    private DescribeConfigsResult describe(DescribeConfigsResource wanted) {
+    DescribeConfigsResult describe(DescribeConfigsResource wanted) {
         var result =
                 new DescribeConfigsResult().resourceType(wanted.resourceType()).resourceName(wanted.resourceName());
         var refusal = refuse(wanted.resourceName());

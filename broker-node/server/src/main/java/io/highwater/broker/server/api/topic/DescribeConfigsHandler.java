@@ -3,15 +3,17 @@ package io.highwater.broker.server.api.topic;
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE_CONFIGS;
 
 import io.highwater.broker.core.controller.ConfigDescriptions;
+import io.highwater.broker.core.controller.MetadataImage;
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest;
 import io.highwater.broker.protocol.message.DescribeConfigsResponse;
 import io.highwater.broker.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -37,19 +39,27 @@ public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequ
 
     @Override
     public CompletionStage<DescribeConfigsResponse> handle(Call call, DescribeConfigsRequest request) {
-        var denied = Denied.takeOut(
-                request.resources(),
-                resource ->
-                        Denied.mayConfigure(call, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName()),
-                resource -> new DescribeConfigsResult()
-                        .resourceType(resource.resourceType())
-                        .resourceName(resource.resourceName())
-                        .errorCode(call.code(Denied.error(resource.resourceType())))
-                        .errorMessage(Denied.error(resource.resourceType()).message()));
-        List<DescribeConfigsResult> ofLoggers = loggers.describe(request);
-        DescribeConfigsResponse response = descriptions.describe(metadata.image(), request);
-        response.results().addAll(ofLoggers);
-        response.results().addAll(denied);
-        return CompletableFuture.completedFuture(response);
+        MetadataImage image = metadata.image();
+        var resources = Entries.once(request.resources(), resource -> resource);
+        return CompletableFuture.completedFuture(new DescribeConfigsResponse()
+                .results(Entries.lazily(resources, resource -> describe(call, image, request, resource))));
+    }
+
+    private DescribeConfigsResult describe(
+            Call call,
+            MetadataImage image,
+            DescribeConfigsRequest request,
+            DescribeConfigsRequest.DescribeConfigsResource resource) {
+        if (!Denied.mayConfigure(call, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())) {
+            ErrorCode denied = Denied.error(resource.resourceType());
+            return new DescribeConfigsResult()
+                    .resourceType(resource.resourceType())
+                    .resourceName(resource.resourceName())
+                    .errorCode(call.code(denied))
+                    .errorMessage(denied.message());
+        }
+        return BrokerLoggers.isLogger(resource.resourceType())
+                ? loggers.describe(resource)
+                : descriptions.describe(image, resource, request);
     }
 }

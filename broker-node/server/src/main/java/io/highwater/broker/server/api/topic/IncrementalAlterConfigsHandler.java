@@ -83,7 +83,7 @@ public final class IncrementalAlterConfigsHandler
                 .thenCompose(refusal -> refusal.isPresent()
                         ? CompletableFuture.completedFuture(refusal.get())
                         : host.decide(
-                                image -> controller.incrementalAlterConfigs(image, request),
+                                image -> controller.incrementalAlterConfigs(image, host.voterIds(), request),
                                 NoRoom::incrementalAlterConfigs));
     }
 }

@@ -20,6 +20,7 @@ import io.highwater.broker.protocol.message.MetadataResponse.MetadataResponsePar
 import io.highwater.broker.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.controller.TopicCreation;
@@ -58,7 +59,8 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
 
     @Override
     public CompletionStage<MetadataResponse> handle(Call call, MetadataRequest request) {
-        List<MetadataRequestTopic> asked = request.topics();
+        List<MetadataRequestTopic> named = request.topics();
+        List<MetadataRequestTopic> asked = named == null ? null : Entries.once(named, MetadataHandler::key);
         boolean all = asked == null || (asked.isEmpty() && call.version() < FIRST_WITH_NO_TOPICS);
         if (asked == null || all) {
             MetadataImage image = metadata.image();
@@ -93,6 +95,10 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
                             .map(topic -> find(call, request, image, topic, failures))
                             .toList());
         });
+    }
+
+    private static Object key(MetadataRequestTopic topic) {
+        return topic.topicId().equals(Uuid.ZERO) ? String.valueOf(topic.name()) : topic.topicId();
     }
 
     private List<String> missing(Call call, List<MetadataRequestTopic> asked) {

@@ -11,6 +11,7 @@ import io.highwater.broker.protocol.message.DescribeTransactionsResponse;
 import io.highwater.broker.protocol.message.DescribeTransactionsResponse.TransactionState;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.transaction.Transactions;
@@ -38,7 +39,11 @@ public final class DescribeTransactionsHandler
     @Override
     public CompletionStage<DescribeTransactionsResponse> handle(Call call, DescribeTransactionsRequest request) {
 
-        return Gather.gather(call.shard(), request.transactionalIds(), _ -> call.shard(), id -> describe(call, id))
+        return Gather.gather(
+                        call.shard(),
+                        Entries.once(request.transactionalIds(), id -> id),
+                        _ -> call.shard(),
+                        id -> describe(call, id))
                 .thenApply(new DescribeTransactionsResponse()::transactionStates);
     }
 

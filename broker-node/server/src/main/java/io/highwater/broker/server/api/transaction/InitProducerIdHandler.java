@@ -64,7 +64,7 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
         }
 
         if (transactionalId != null) {
-            return transactions.initProducerId(transactionalId, current, request.transactionTimeoutMs());
+            return transactions.initProducerId(transactionalId, call.user(), current, request.transactionTimeoutMs());
         }
         // Apache Kafka's answer while it has no ids. A producer that hears of a missing coordinator instead looks
         // one up for the transaction that it does not have, and stumbles.

@@ -19,12 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The transactional ids of all coordinators of this node (KIP-664). While one of them cannot answer, the response says
 /// so: tools would take a transaction that is missing in the list for a hanging one.
 public final class ListTransactionsHandler implements Handler<ListTransactionsRequest, ListTransactionsResponse> {
     private static final Api<ListTransactionsRequest, ListTransactionsResponse> API =
             Api.of(ApiKey.LIST_TRANSACTIONS, 0, 2, ListTransactionsRequest::read);
+
+    /// What an id takes in the answer without its characters.
+    private static final int LISTED_BYTES = 100;
 
     private final Transactions transactions;
     private final Background background;
@@ -46,13 +50,13 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
                 .readAll(
                         call.shard(),
                         (coordinator, nowMs) ->
-                                new Part(ErrorCode.NONE, coordinator.list(request.durationFilter(), nowMs)),
-                        error -> new Part(error, List.of()))
+                                new Part(ErrorCode.NONE, coordinator.stream(request.durationFilter(), nowMs)),
+                        error -> new Part(error, Stream.empty()))
                 .thenCompose(parts -> background.compute(call.shard(), () -> response(call, request, parts)));
     }
 
     /// What one coordinator said.
-    private record Part(ErrorCode error, List<ListTransactionsResponse.TransactionState> listed) {}
+    private record Part(ErrorCode error, Stream<ListTransactionsResponse.TransactionState> listed) {}
 
     private static ListTransactionsResponse response(Call call, ListTransactionsRequest request, List<Part> parts) {
         var response = new ListTransactionsResponse();
@@ -70,11 +74,14 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
                         .filter(state -> !TransactionState.isLabel(state))
                         .toList())
                 .transactionStates(parts.stream()
-                        .flatMap(part -> part.listed().stream())
+                        .flatMap(Part::listed)
                         .filter(listed -> call.rights().has(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
                         .filter(listed -> states.isEmpty() || states.contains(listed.transactionState()))
                         .filter(listed -> producers.isEmpty() || producers.contains(listed.producerId()))
                         .filter(listed -> pattern.get().test(listed.transactionalId()))
+                        .peek(listed -> call.scale()
+                                .accept(LISTED_BYTES
+                                        + 2L * listed.transactionalId().length()))
                         .toList());
     }
 }

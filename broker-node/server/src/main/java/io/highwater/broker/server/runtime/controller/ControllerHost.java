@@ -30,6 +30,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -37,6 +38,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +71,7 @@ public final class ControllerHost implements QuorumListener {
     private final boolean isAlone;
     private Activation onActivated = (_, _) -> {};
     private Runnable onLeaderChanged = () -> {};
+    private Optional<MetadataRoom> room = Optional.empty();
     /// The epoch in which this node decides.
     private volatile int epoch = NOT_LEADING;
 
@@ -223,6 +226,16 @@ public final class ControllerHost implements QuorumListener {
 
     // --- decisions
 
+    /// Bounds what decisions may store; to be called before [#start].
+    public void limit(MetadataRoom limits) {
+        room = Optional.of(limits);
+    }
+
+    /// The nodes that vote. On the controller's shard.
+    public Set<Integer> voterIds() {
+        return quorum.voters().stream().map(Peer::id).collect(Collectors.toSet());
+    }
+
     /// Puts this node in service; completes with the epoch of its registration when its partitions are open.
     public CompletionStage<Long> register(Registration registration) {
         return decideAt(registration::decide);
@@ -265,18 +278,21 @@ public final class ControllerHost implements QuorumListener {
     public <R> CompletionStage<R> decide(
             Function<MetadataImage, ControllerResult<R>> decision, BiConsumer<R, String> refuse) {
         return decideOr(decision, (response, full) -> {
-            LOG.atWarn().addKeyValue("error", full.getMessage()).log("no room for a decision of the controller");
             refuse.accept(
-                    response,
-                    "The disk with %s on node %s, the active controller, is full, so nothing was changed. Make room there and try again."
-                            .formatted(log.log().directory(), leaderId.orElseThrow()));
+                    response, full instanceof DiskFullException ? diskIsFull(full) : String.valueOf(full.getMessage()));
             return CompletableFuture.completedStage(response);
         });
     }
 
+    private String diskIsFull(RuntimeException full) {
+        LOG.atWarn().addKeyValue("error", full.getMessage()).log("no room for a decision of the controller");
+        return "The disk with %s on node %s, the active controller, is full, so nothing was changed. Make room there and try again."
+                .formatted(log.log().directory(), leaderId.orElseThrow());
+    }
+
     private <R> CompletionStage<R> decideOr(
             Function<MetadataImage, ControllerResult<R>> decision,
-            BiFunction<R, DiskFullException, CompletionStage<R>> withoutRoom) {
+            BiFunction<R, RuntimeException, CompletionStage<R>> withoutRoom) {
         return shard.ask(() -> {
             if (!quorum.leads(epoch)) {
                 return CompletableFuture.failedStage(new NotControllerException("this node does not lead the quorum"));
@@ -291,7 +307,7 @@ public final class ControllerHost implements QuorumListener {
             Folded with;
             try {
                 with = result.records().isEmpty() ? newest : append(newest.image(), result.records());
-            } catch (DiskFullException e) {
+            } catch (DiskFullException | MetadataFullException e) {
                 return withoutRoom.apply(result.response(), e);
             } catch (RuntimeException e) {
                 // Some callers are on this shard already and expect an answer, not an exception.
@@ -312,6 +328,7 @@ public final class ControllerHost implements QuorumListener {
         // Apache Kafka reads a batch only if all of its records have the same time.
         long nowMs = shard.nowMs();
         MetadataImage after = before.apply(records);
+        room.ifPresent(limits -> limits.check(before, records, after));
         short version = Features.metadataVersion(after);
         records.forEach(record -> batch.append(nowMs, null, MetadataRecordCodec.bytes(record.at(version))));
         quorum.append(epoch, batch.build(ByteBufAllocator.DEFAULT));

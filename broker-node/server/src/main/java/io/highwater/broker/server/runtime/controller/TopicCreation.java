@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Creates missing topics: those that clients ask for, where that is allowed, and the broker's own.
@@ -28,6 +29,7 @@ public final class TopicCreation {
     private final boolean allowed;
     private final ClusterMetadata metadata;
     private final List<CreatableTopic> internalTopics;
+    private final Function<String, CreatableTopic> ordinaryTopic;
 
     /// @param allowed        whether asking for a topic creates it; the broker's own topics are always made
     /// @param internalTopics how the broker's own topics look
@@ -36,7 +38,9 @@ public final class TopicCreation {
             Controller controller,
             ClusterMetadata metadata,
             boolean allowed,
-            List<CreatableTopic> internalTopics) {
+            List<CreatableTopic> internalTopics,
+            Function<String, CreatableTopic> ordinaryTopic) {
+        this.ordinaryTopic = ordinaryTopic;
         this.host = host;
         this.controller = controller;
         this.allowed = allowed;
@@ -66,7 +70,7 @@ public final class TopicCreation {
         if (internal.isEmpty()) {
             return ordinary(others);
         }
-        return internal(internal)
+        return create(internal)
                 .thenCompose(failures -> ordinary(others).thenApply(more -> {
                     var all = new HashMap<>(failures);
                     all.putAll(more);
@@ -78,25 +82,14 @@ public final class TopicCreation {
         if (!allowed || names.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
-        return host.isActive()
-                ? host.decide(image -> controller.autoCreateTopics(image, names), TopicCreation::noRoom)
-                        .thenApply(TopicCreation::failures)
-                : elsewhere(
-                        () -> ordinary(names),
-                        names.stream()
-                                .distinct()
-                                .map(name -> new CreatableTopic()
-                                        .name(name)
-                                        .numPartitions(-1)
-                                        .replicationFactor((short) -1))
-                                .toList());
+        return create(names.stream().distinct().map(ordinaryTopic).toList());
     }
 
-    private CompletionStage<Map<String, ErrorCode>> internal(List<CreatableTopic> topics) {
+    private CompletionStage<Map<String, ErrorCode>> create(List<CreatableTopic> topics) {
         return host.isActive()
                 ? host.decide(image -> create(image, topics), TopicCreation::noRoom)
                         .thenApply(TopicCreation::failures)
-                : elsewhere(() -> internal(topics), topics);
+                : elsewhere(() -> create(topics), topics);
     }
 
     /// @param here does the same when this node has become the active controller meanwhile

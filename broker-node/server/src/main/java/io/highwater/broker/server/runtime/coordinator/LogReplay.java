@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,13 +60,16 @@ public final class LogReplay<T> {
     }
 
     /// The records of a batch that `codec` knows; none for a control batch.
-    public static <R> List<R> records(RecordBatch batch, Codec<R> codec) {
+    ///
+    /// @param ownedBy gives a record the user of its [OwnerHeader]
+    public static <R> List<R> records(RecordBatch batch, Codec<R> codec, BiFunction<R, String, R> ownedBy) {
         var records = new ArrayList<R>();
         if (!batch.isControl()) {
             batch.records().forEachRemaining(record -> {
                 ByteBuf key = record.key();
                 if (key != null) {
-                    codec.read(key, record.value()).ifPresent(records::add);
+                    codec.read(key, record.value())
+                            .ifPresent(read -> records.add(ownedBy.apply(read, OwnerHeader.read(record.headers()))));
                 }
             });
         }

@@ -16,6 +16,7 @@ import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.coordinator.Host;
 import io.highwater.broker.server.runtime.coordinator.LogReplay;
+import io.highwater.broker.server.runtime.coordinator.OwnerHeader;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.TransactionGate;
 import io.highwater.broker.server.runtime.shard.Background;
@@ -89,7 +90,8 @@ final class GroupHost implements Host {
         owed.put(token, answer);
         carryOut(question.ask(
                 coordinator,
-                new RequestContext(token, requester.version(), requester.clientId(), requester.clientHost()),
+                new RequestContext(
+                        token, requester.version(), requester.clientId(), requester.clientHost(), requester.user()),
                 nowMs()));
         return answer;
     }
@@ -131,12 +133,15 @@ final class GroupHost implements Host {
         static Batch of(RecordBatch batch) {
             return new Batch(
                     batch.isTransactional() ? batch.producerId() : ProducerIdAndEpoch.NONE.id(),
-                    LogReplay.records(batch, GroupRecordCodec::read),
+                    LogReplay.records(batch, GroupRecordCodec::read, GroupRecord::ownedBy),
                     batch.isControl() ? TransactionMarker.of(batch) : Optional.empty());
         }
     }
 
     private void replay(Batch batch) {
+        if (state != State.LOADING) {
+            return;
+        }
         batch.records().forEach(record -> coordinator.replay(record, batch.producerId()));
         batch.marker().ifPresent(marker -> coordinator.onTransactionEnded(batch.producerId(), marker.commits()));
     }
@@ -217,7 +222,12 @@ final class GroupHost implements Host {
             builder.producer(producer.id(), producer.epoch(), 0).transactional();
         }
         for (GroupRecord record : records) {
-            builder.append(nowMs(), GroupRecordCodec.keyBytes(record), GroupRecordCodec.valueBytes(record));
+            OwnerHeader.append(
+                    builder,
+                    nowMs(),
+                    GroupRecordCodec.keyBytes(record),
+                    GroupRecordCodec.valueBytes(record),
+                    record.owner());
         }
         return builder.build(ByteBufAllocator.DEFAULT);
     }

@@ -3,6 +3,7 @@ package io.highwater.broker.server.runtime.group;
 import io.highwater.broker.core.controller.InternalTopics;
 import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.group.GroupSettings;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.transaction.Marker;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
@@ -36,12 +37,13 @@ public final class Groups {
             Background background,
             ClusterMetadata metadata,
             GroupSettings settings,
+            Budget memory,
             SecureRandom random) {
         this.coordinators = new Coordinators<>(
                 OFFSETS_TOPIC,
                 shards,
                 metadata,
-                partition -> new GroupHost(partition, new GroupCoordinator(settings, random), background));
+                partition -> new GroupHost(partition, new GroupCoordinator(settings, memory, random), background));
     }
 
     public Coordinators<?> coordinators() {
@@ -101,5 +103,5 @@ public final class Groups {
     }
 
     /// The client, as far as a coordinator must know it.
-    public record Requester(short version, String clientId, String clientHost) {}
+    public record Requester(short version, String clientId, String clientHost, String user) {}
 }

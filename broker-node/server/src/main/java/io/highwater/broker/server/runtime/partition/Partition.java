@@ -427,7 +427,7 @@ public final class Partition {
     /// Forgets producers that were not active for `silentMs`.
     ///
     /// @return how many
-    int forgetProducers(long nowMs, long silentMs) {
+    public int forgetProducers(long nowMs, long silentMs) {
         int forgotten = log.expireProducers(nowMs, silentMs);
         countProducers();
         return forgotten;
@@ -484,11 +484,16 @@ public final class Partition {
 
     /// The next closed segment to be read again; see [Scrubber].
     public Optional<ScrubTask> prepareScrub(long fromOffset) {
-        return closing || offline ? Optional.empty() : log.scrubber().prepare(fromOffset);
+        return closing || offline ? Optional.empty() : log.scrubber().prepare(fromOffset).or(() -> log.scrubber().prepareActive(fromOffset));
     }
 
     public List<DamagedRange> scrubbed(ScrubTask task) {
-        return closing || offline ? List.of() : log.scrubber().scrubbed(task);
+        try {
+            return closing || offline ? List.of() : log.scrubber().scrubbed(task);
+        } catch (DirectoryFaultException | CorruptBatchException e) {
+            reader.unreadable(e);
+            return List.of();
+        }
     }
 
     // --- the disk

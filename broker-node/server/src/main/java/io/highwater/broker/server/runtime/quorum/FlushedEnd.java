@@ -30,9 +30,15 @@ final class FlushedEnd {
         this.offset = disk.exists(file) ? parse(new String(disk.readAll(file), US_ASCII)) : 0;
     }
 
-    private static long parse(String content) {
+    private long parse(String content) {
         var found = CONTENT.matcher(content);
-        return found.matches() && found.group(2).equals(checksum(found.group(1))) ? Long.parseLong(found.group(1)) : 0;
+        if (found.matches() && found.group(2).equals(checksum(found.group(1)))) {
+            return Long.parseLong(found.group(1));
+        }
+        if (!content.isEmpty()) {
+            disk.reportDamage(file, "it is not what was written; it is written anew with the next record");
+        }
+        return 0;
     }
 
     private static String checksum(String digits) {

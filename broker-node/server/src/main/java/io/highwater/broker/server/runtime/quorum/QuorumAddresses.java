@@ -5,9 +5,11 @@ import io.highwater.broker.core.raft.Voter;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.server.runtime.peer.Peer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// Where the replicas of the quorum can be reached. Addresses change with the configuration, so that comes first; then
 /// what leaders say of themselves, because our log may not know yet that they vote; then the log.
@@ -17,8 +19,11 @@ final class QuorumAddresses {
     /// The name is not used: each node is told the address that it needs.
     static final String LISTENER = "CONTROLLER";
 
+    /// More leaders than a quorum has voters.
+    private static final int MAX_HEARD = 32;
+
     private final Map<Integer, Peer> configured = new HashMap<>();
-    private final Map<Integer, Heard> heard = new HashMap<>();
+    private final SequencedMap<Integer, Heard> heard = new LinkedHashMap<>();
 
     /// What a leader said of itself: news until the log says something else than it did then.
     private record Heard(Peer leader, List<Voter.Endpoint> inLog) {}
@@ -29,7 +34,10 @@ final class QuorumAddresses {
 
     /// Another node names the address of a leader.
     void heard(Peer leader, VoterSet voters) {
-        heard.put(leader.id(), new Heard(leader, inLog(leader.id(), voters)));
+        heard.putLast(leader.id(), new Heard(leader, inLog(leader.id(), voters)));
+        if (heard.size() > MAX_HEARD) {
+            heard.pollFirstEntry();
+        }
     }
 
     /// @param voters as our log knows them

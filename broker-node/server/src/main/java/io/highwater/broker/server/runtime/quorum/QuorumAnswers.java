@@ -21,6 +21,7 @@ import io.highwater.broker.server.runtime.peer.Peer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Answers what other replicas of the quorum ask, in Kafka's messages. A request that names another cluster,
@@ -31,6 +32,9 @@ public final class QuorumAnswers {
     static final Uuid TOPIC_ID = new Uuid(0, 1);
 
     private static final int NO_NODE = -1;
+
+    /// Of a name in the DNS.
+    private static final int MAX_HOST_LENGTH = 255;
 
     private final Quorum quorum;
     private final String clusterId;
@@ -48,16 +52,22 @@ public final class QuorumAnswers {
                 && request.topics().getFirst().topicId().equals(TOPIC_ID);
     }
 
-    private ErrorCode check(@Nullable String cluster, int voterId) {
+    private <T> ErrorCode check(
+            @Nullable String cluster, int voterId, List<T> topics, Function<T, List<?>> partitions) {
         if (cluster != null && !cluster.equals(clusterId)) {
             return ErrorCode.INCONSISTENT_CLUSTER_ID;
+        }
+        if (topics.size() > 1
+                || topics.stream().anyMatch(topic -> partitions.apply(topic).size() != 1)) {
+            return ErrorCode.INVALID_REQUEST;
         }
         return voterId >= 0 && voterId != nodeId ? ErrorCode.INVALID_VOTER_KEY : ErrorCode.NONE;
     }
 
     /// May a candidate lead?
     public CompletionStage<VoteResponse> vote(VoteRequest request) {
-        ErrorCode error = check(request.clusterId(), request.voterId());
+        ErrorCode error =
+                check(request.clusterId(), request.voterId(), request.topics(), VoteRequest.TopicData::partitions);
         if (error != ErrorCode.NONE || request.topics().isEmpty()) {
             return CompletableFuture.completedFuture(new VoteResponse().errorCode(error.code()));
         }
@@ -82,13 +92,20 @@ public final class QuorumAnswers {
 
     /// A node leads.
     public CompletionStage<BeginQuorumEpochResponse> begin(BeginQuorumEpochRequest request) {
-        ErrorCode error = check(request.clusterId(), request.voterId());
+        ErrorCode error = check(
+                request.clusterId(),
+                request.voterId(),
+                request.topics(),
+                BeginQuorumEpochRequest.TopicData::partitions);
         if (error != ErrorCode.NONE || request.topics().isEmpty()) {
             return CompletableFuture.completedFuture(new BeginQuorumEpochResponse().errorCode(error.code()));
         }
         var asked = request.topics().getFirst().partitions().getFirst();
         request.leaderEndpoints().stream()
                 .findFirst()
+                .filter(place -> !place.host().isEmpty()
+                        && place.host().length() <= MAX_HOST_LENGTH
+                        && asked.leaderId() != nodeId)
                 .ifPresent(place -> quorum.heard(new Peer(asked.leaderId(), place.host(), place.port())));
         return quorum.answer(new RaftRequest.BeginEpoch(asked.leaderEpoch(), asked.leaderId()))
                 .thenApply(answer -> new BeginQuorumEpochResponse()
@@ -102,7 +119,8 @@ public final class QuorumAnswers {
 
     /// A leader has resigned.
     public CompletionStage<EndQuorumEpochResponse> end(EndQuorumEpochRequest request) {
-        ErrorCode error = check(request.clusterId(), NO_NODE);
+        ErrorCode error =
+                check(request.clusterId(), NO_NODE, request.topics(), EndQuorumEpochRequest.TopicData::partitions);
         if (error != ErrorCode.NONE || request.topics().isEmpty()) {
             return CompletableFuture.completedFuture(new EndQuorumEpochResponse().errorCode(error.code()));
         }
@@ -124,7 +142,7 @@ public final class QuorumAnswers {
 
     /// Records of the metadata log.
     public CompletionStage<FetchResponse> fetch(FetchRequest request) {
-        ErrorCode error = check(request.clusterId(), NO_NODE);
+        ErrorCode error = check(request.clusterId(), NO_NODE, request.topics(), FetchRequest.FetchTopic::partitions);
         if (error != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(new FetchResponse().errorCode(error.code()));
         }
@@ -179,7 +197,8 @@ public final class QuorumAnswers {
 
     /// A part of a snapshot.
     public CompletionStage<FetchSnapshotResponse> fetchSnapshot(FetchSnapshotRequest request) {
-        ErrorCode error = check(request.clusterId(), NO_NODE);
+        ErrorCode error =
+                check(request.clusterId(), NO_NODE, request.topics(), FetchSnapshotRequest.TopicSnapshot::partitions);
         if (error != ErrorCode.NONE || request.topics().isEmpty()) {
             return CompletableFuture.completedFuture(new FetchSnapshotResponse().errorCode(error.code()));
         }

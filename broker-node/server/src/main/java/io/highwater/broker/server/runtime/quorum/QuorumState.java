@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.highwater.broker.core.raft.Election;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,9 +18,6 @@ import java.util.regex.Pattern;
 final class QuorumState {
     private static final int NO_NODE = -1;
     private static final String FILE_NAME = "quorum-state";
-    /// Apache Kafka reads over it, and does not write it.
-    private static final String SIGNATURE = "\n";
-
     private final Disk disk;
     private final Path file;
 
@@ -31,7 +29,8 @@ final class QuorumState {
     /// Whether another program has written it since. Version 0.1 counts as one.
     static boolean isForeign(Disk disk, Path directory) {
         Path file = directory.resolve(FILE_NAME);
-        return disk.exists(file) && !new String(disk.readAll(file), UTF_8).endsWith(SIGNATURE);
+        // Apache Kafka ends it with the JSON, this broker with a line break.
+        return disk.exists(file) && new String(disk.readAll(file), UTF_8).endsWith("}");
     }
 
     /// What was written last.
@@ -43,7 +42,8 @@ final class QuorumState {
         if (!disk.exists(file)) {
             return new Election(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());
         }
-        String text = new String(disk.readAll(file), UTF_8);
+        String text = Seal.read(disk, file)
+                .orElseThrow(() -> new DamagedMetadataException(file, "it is not what was written"));
         int epoch = number(text, "leaderEpoch");
         int leaderId = number(text, "leaderId");
         int votedId = number(text, "votedId");
@@ -83,7 +83,7 @@ final class QuorumState {
                 + ",\"leaderEpoch\":" + election.epoch()
                 + ",\"votedId\":" + votedId
                 + ",\"votedDirectoryId\":\"" + votedDirectory
-                + "\",\"data_version\":1}" + SIGNATURE;
-        disk.replace(file, text.getBytes(UTF_8));
+                + "\",\"data_version\":1}";
+        disk.replace(file, Seal.of(text));
     }
 }

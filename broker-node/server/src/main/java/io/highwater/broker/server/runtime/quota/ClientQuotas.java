@@ -4,9 +4,13 @@ import io.highwater.broker.core.controller.MutationQuota;
 import io.highwater.broker.core.controller.QuotaKey;
 import io.highwater.broker.core.controller.QuotaLimit;
 import io.highwater.broker.core.controller.QuotaLimit.Sharers;
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.quota.Meter;
 import io.highwater.broker.core.quota.Meters;
 import io.highwater.broker.core.quota.SlidingRate;
 import io.highwater.broker.core.quota.TokenBucket;
+import io.highwater.broker.server.limit.Limit;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.QuotaMetrics;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// Holds clients to the quotas that the metadata names. Clients that share a quota may be connected to any shard;
 /// what they use is counted by one of them, so a charge is a message to it. Without quotas a charge is one look
@@ -27,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 public final class ClientQuotas {
 
     private static final CompletionStage<Integer> FREE = CompletableFuture.completedFuture(0);
+    private static final String FURTHER_CLIENTS = "<further clients>";
     private static final double PERCENT_PER_NANO = 100 / 1e9;
 
     private final ClusterMetadata metadata;
@@ -41,13 +47,30 @@ public final class ClientQuotas {
     /// @param id its `client.id`
     public record Client(String user, String id) {}
 
-    public ClientQuotas(ClusterMetadata metadata, Shards shards, QuotaSettings settings, QuotaMetrics metrics) {
+    public ClientQuotas(
+            ClusterMetadata metadata, Shards shards, QuotaSettings settings, QuotaMetrics metrics, Limits limits) {
         this.metadata = metadata;
         this.shards = shards;
         this.settings = settings;
         this.metrics = metrics;
-        shards.all().forEach(_ -> rates.add(new Meters<>(() -> new SlidingRate(settings.clients()))));
-        this.mutations = new Meters<>(() -> new TokenBucket(settings.mutation()));
+        Supplier<Budget> part = () -> meterBudget(limits, shards);
+        shards.all().forEach(_ -> rates.add(new Meters<>(() -> new SlidingRate(settings.clients()), part.get())));
+        this.mutations = new Meters<>(() -> new TokenBucket(settings.mutation()), part.get());
+    }
+
+    /// An equal part for each shard, for mutations and for addresses.
+    public static Budget meterBudget(Limits limits, Shards shards) {
+        return limits.part(Limit.QUOTA_METERS, shards.all().size() + 2);
+    }
+
+    /// The client ids of a user that have no room for meters of their own share one.
+    private static <M extends Meter> M meter(Meters<Sharers, M> meters, Sharers sharers, String user, long nowMs) {
+        return meters.of(
+                        sharers,
+                        user,
+                        sharers.user().length() + sharers.clientId().length(),
+                        nowMs)
+                .orElseGet(() -> meters.of(new Sharers(sharers.key(), user, FURTHER_CLIENTS), nowMs));
     }
 
     /// Whether there are any quotas.
@@ -106,7 +129,7 @@ public final class ClientQuotas {
     /// @param strict whether the request is refused while the quota is exceeded; older clients are only told to
     /// wait
     public Mutations mutations(Client client, boolean strict) {
-        return new Mutations(limit(QuotaKey.CONTROLLER_MUTATION_RATE, client), strict);
+        return new Mutations(limit(QuotaKey.CONTROLLER_MUTATION_RATE, client), client.user(), strict);
     }
 
     private CompletionStage<Integer> charge(QuotaKey key, Client client, Charge charge) {
@@ -118,7 +141,7 @@ public final class ClientQuotas {
         Shard owner = shards.all().get(Math.floorMod(who.hashCode(), rates.size()));
         return owner.ask(() -> {
             long nowMs = TimeUnit.NANOSECONDS.toMillis(owner.nanoTime());
-            SlidingRate rate = rates.get(owner.id()).of(who, nowMs);
+            SlidingRate rate = meter(rates.get(owner.id()), who, client.user(), nowMs);
             long throttleMs = charge.throttleMs(rate, limit.get().perSecond(), nowMs);
             return CompletableFuture.completedFuture(throttled(key, throttleMs));
         });
@@ -147,10 +170,12 @@ public final class ClientQuotas {
     /// Thread-safety: none; owned by the controller's shard.
     public final class Mutations implements MutationQuota {
         private final Optional<QuotaLimit> limit;
+        private final String user;
         private final boolean strict;
         private long throttleMs;
 
-        private Mutations(Optional<QuotaLimit> limit, boolean strict) {
+        private Mutations(Optional<QuotaLimit> limit, String user, boolean strict) {
+            this.user = user;
             this.limit = limit;
             this.strict = strict;
         }
@@ -162,7 +187,7 @@ public final class ClientQuotas {
 
         private boolean admits(QuotaLimit quota, int partitions) {
             long nowMs = TimeUnit.NANOSECONDS.toMillis(shards.first().nanoTime());
-            TokenBucket bucket = mutations.of(quota.who(), nowMs);
+            TokenBucket bucket = meter(mutations, quota.who(), user, nowMs);
             if (strict) {
                 throttleMs = bucket.throttleMs(quota.perSecond(), nowMs);
                 if (throttleMs > 0) {

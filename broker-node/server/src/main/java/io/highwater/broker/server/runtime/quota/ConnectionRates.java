@@ -1,6 +1,7 @@
 package io.highwater.broker.server.runtime.quota;
 
 import io.highwater.broker.core.controller.QuotaImage;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.quota.Meters;
 import io.highwater.broker.core.quota.SlidingRate;
 import io.highwater.broker.server.metrics.QuotaMetrics;
@@ -33,15 +34,19 @@ public final class ConnectionRates {
     private final ReentrantLock lock = new ReentrantLock();
 
     /// Touched with the lock in hand only.
-    private final Meters<InetAddress, SlidingRate> rates;
+    private final Meters<String, SlidingRate> rates;
 
     public ConnectionRates(
-            ClusterMetadata metadata, Background background, QuotaSettings settings, QuotaMetrics metrics) {
+            ClusterMetadata metadata,
+            Background background,
+            QuotaSettings settings,
+            QuotaMetrics metrics,
+            Budget meters) {
         this.background = background;
         this.metadata = metadata;
         this.metrics = metrics;
         this.longestMs = settings.clients().sizeMs();
-        this.rates = new Meters<>(() -> new SlidingRate(settings.clients()));
+        this.rates = new Meters<>(() -> new SlidingRate(settings.clients()), meters);
     }
 
     /// Counts a new connection, unless there are too many: then it must be closed after this time, so that a
@@ -100,7 +105,10 @@ public final class ConnectionRates {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         lock.lock();
         try {
-            SlidingRate rate = rates.of(address, nowMs);
+            // The addresses that have no room for meters of their own share one.
+            String number = address.getHostAddress();
+            SlidingRate rate =
+                    rates.of(number, Budget.ANONYMOUS, number.length(), nowMs).orElseGet(() -> rates.of("", nowMs));
             rate.record(1, nowMs);
             long delayMs = Math.min(longestMs, rate.throttleMs(limit, nowMs));
             if (delayMs > 0) {

@@ -29,6 +29,14 @@ final class RecoveryReport {
                         .addKeyValue("file", dropped.segment())
                         .addKeyValue("lostBytes", dropped.lostBytes())
                         .log("dropped a segment behind an incomplete end");
+            case RecoveryEvent.EndsEarly early ->
+                LOG.atWarn()
+                        .addKeyValue("file", early.directory())
+                        .addKeyValue("offset", early.nextOffset())
+                        .log(
+                                "the log ends before its recovery point {}: records that were on this disk are gone;"
+                                        + " only another replica can give them back",
+                                early.recoveryPoint());
             case RecoveryEvent.StartedAnew anew ->
                 LOG.atWarn()
                         .addKeyValue("file", anew.directory())

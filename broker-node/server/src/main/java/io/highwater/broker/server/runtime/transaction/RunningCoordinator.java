@@ -7,7 +7,9 @@ import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TransactionMetrics;
+import io.highwater.broker.server.runtime.coordinator.OwnerHeader;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -61,7 +63,8 @@ final class RunningCoordinator {
             Markers markers,
             Supplier<CompletionStage<Long>> producerIds,
             Supplier<TransactionVersion> version,
-            TransactionMetrics metrics) {}
+            TransactionMetrics metrics,
+            Limits limits) {}
 
     /// One input of the coordinator.
     interface Decision<T> {
@@ -89,6 +92,7 @@ final class RunningCoordinator {
 
     void stop() {
         stopped = true;
+        coordinator.close();
         timeouts.cancel();
         expirations.cancel();
     }
@@ -163,7 +167,7 @@ final class RunningCoordinator {
         var builder = new RecordBatchBuilder(Compression.NONE);
         while (records.hasNext() && builder.uncompressedSize() < BATCH_BYTES) {
             TransactionRecord record = records.next();
-            builder.append(nowMs(), record.keyBytes(), record.valueBytes());
+            OwnerHeader.append(builder, nowMs(), record.keyBytes(), record.valueBytes(), record.owner());
         }
         return builder.build(ByteBufAllocator.DEFAULT);
     }

@@ -3,6 +3,7 @@ package io.highwater.broker.server.runtime.transaction;
 import io.highwater.broker.core.transaction.TransactionCoordinator;
 import io.highwater.broker.core.transaction.TransactionRecord;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.runtime.coordinator.Host;
 import io.highwater.broker.server.runtime.coordinator.LogReplay;
 import io.highwater.broker.server.runtime.partition.Leading;
@@ -27,6 +28,7 @@ final class TransactionHost implements Host {
     private final Background background;
     private final RunningCoordinator.World world;
     private @Nullable RunningCoordinator running;
+    private @Nullable TransactionCoordinator loading;
     private boolean resigned;
 
     TransactionHost(Partition partition, Background background, RunningCoordinator.World world) {
@@ -57,12 +59,19 @@ final class TransactionHost implements Host {
     }
 
     private void replay() {
-        var coordinator = new TransactionCoordinator(world.setup().coordinator());
+        if (resigned) {
+            return;
+        }
+        var coordinator = new TransactionCoordinator(
+                world.setup().coordinator(),
+                world.limits().usage(Limit.TRANSACTIONAL_IDS),
+                world.limits().usage(Limit.OPEN_TRANSACTIONS));
+        loading = coordinator;
         long nowMs = partition.shard().nowMs();
         var replay = new LogReplay<List<TransactionRecord>>(
                 partition,
                 background,
-                batch -> LogReplay.records(batch, TransactionRecord::read),
+                batch -> LogReplay.records(batch, TransactionRecord::read, TransactionRecord::ownedBy),
                 records -> records.forEach(record -> coordinator.replay(record, nowMs)));
         replay.run().thenRun(() -> start(coordinator)).exceptionally(error -> {
             LOG.atError()
@@ -76,6 +85,7 @@ final class TransactionHost implements Host {
     }
 
     private void start(TransactionCoordinator coordinator) {
+        loading = null;
         if (!resigned) {
             running = new RunningCoordinator(partition, coordinator, world, this::loadLater);
             running.start();
@@ -101,6 +111,9 @@ final class TransactionHost implements Host {
     @Override
     public void resign() {
         resigned = true;
+        if (loading != null) {
+            loading.close();
+        }
         if (running != null) {
             running.stop();
         }

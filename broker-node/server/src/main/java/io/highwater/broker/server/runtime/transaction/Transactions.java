@@ -8,6 +8,7 @@ import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TransactionMetrics;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.coordinator.Coordinators;
@@ -42,12 +43,13 @@ public final class Transactions {
             ClusterMetadata metadata,
             Markers markers,
             Supplier<CompletionStage<Long>> producerIds,
-            TransactionMetrics metrics) {
+            TransactionMetrics metrics,
+            Limits limits) {
         this.setup = setup;
         this.markers = markers;
         Supplier<TransactionVersion> version =
                 () -> TransactionVersion.of(metadata.image().features().getOrDefault(Features.TRANSACTIONS, (short) 0));
-        var world = new RunningCoordinator.World(setup, markers, producerIds, version, metrics);
+        var world = new RunningCoordinator.World(setup, markers, producerIds, version, metrics, limits);
         this.coordinators = new Coordinators<>(
                 InternalTopics.TRANSACTION_STATE,
                 shards,
@@ -67,11 +69,11 @@ public final class Transactions {
         return setup;
     }
 
-    public CompletionStage<Grant> initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs) {
+    public CompletionStage<Grant> initProducerId(String id, String user, ProducerIdAndEpoch current, int timeoutMs) {
         if (!id.isEmpty() && (timeoutMs <= 0 || timeoutMs > setup.maxTimeoutMs())) {
             return CompletableFuture.completedFuture(Grant.refused(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
         }
-        return grant(id, (coordinator, context) -> coordinator.initProducerId(id, current, timeoutMs, context));
+        return grant(id, (coordinator, context) -> coordinator.initProducerId(id, user, current, timeoutMs, context));
     }
 
     public CompletionStage<Grant> end(

@@ -21,10 +21,12 @@ public final class Maintenance {
     private final Partitions partitions;
     private final CheckpointWriter checkpoints;
     private final long retentionCheckMs;
+    private final long producerCheckMs;
     private final LongSupplier producerExpirationMs;
     private volatile boolean stopped;
     private Shard.@Nullable Timer checkpoint;
     private Shard.@Nullable Timer retention;
+    private Shard.@Nullable Timer producers;
 
     public Maintenance(
             Shard shard,
@@ -32,7 +34,9 @@ public final class Maintenance {
             Partitions partitions,
             CheckpointWriter checkpoints,
             long retentionCheckMs,
+            long producerCheckMs,
             LongSupplier producerExpirationMs) {
+        this.producerCheckMs = producerCheckMs;
         this.shard = shard;
         this.background = background;
         this.partitions = partitions;
@@ -44,6 +48,7 @@ public final class Maintenance {
     public void start() {
         shard.execute(() -> {
             retention = shard.schedule(retentionCheckMs, this::applyRetention);
+            producers = shard.schedule(producerCheckMs, this::expireProducers);
             checkpoint = shard.schedule(CHECKPOINT_MS, this::writeCheckpoints);
         });
     }
@@ -54,8 +59,9 @@ public final class Maintenance {
         stopped = true;
         checkpoints.close();
         shard.execute(() -> {
-            if (retention != null && checkpoint != null) {
+            if (retention != null && producers != null && checkpoint != null) {
                 retention.cancel();
+                producers.cancel();
                 checkpoint.cancel();
             }
         });
@@ -71,6 +77,21 @@ public final class Maintenance {
                 .whenComplete((_, _) -> {
                     if (!stopped) {
                         retention = shard.schedule(retentionCheckMs, this::applyRetention);
+                    }
+                });
+    }
+
+    private void expireProducers() {
+        long expirationMs = producerExpirationMs.getAsLong();
+        partitions
+                .survey(
+                        shard,
+                        partition -> partition.isInUse()
+                                ? partition.forgetProducers(partition.shard().nowMs(), expirationMs)
+                                : 0)
+                .whenComplete((_, _) -> {
+                    if (!stopped) {
+                        producers = shard.schedule(producerCheckMs, this::expireProducers);
                     }
                 });
     }

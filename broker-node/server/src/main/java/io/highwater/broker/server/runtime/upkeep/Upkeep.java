@@ -27,6 +27,7 @@ public final class Upkeep implements AutoCloseable {
     /// @param scrubIntervalMs      how long to rest between two rounds
     public record Settings(
             long retentionCheckMs,
+            long producerCheckMs,
             LongSupplier producerExpirationMs,
             Supplier<CompactionSetup> compaction,
             long scrubBytesPerSecond,
@@ -52,6 +53,7 @@ public final class Upkeep implements AutoCloseable {
                 partitions,
                 checkpoints,
                 settings.retentionCheckMs(),
+                settings.producerCheckMs(),
                 settings.producerExpirationMs());
         this.compactor = new Compactor(
                 settings.compaction(), shards.first(), partitions, storage, checkpoints, compactionMetrics, random);

@@ -5,6 +5,8 @@ import io.highwater.broker.settings.Settings;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,12 +14,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The login module of one mechanism: from `sasl.jaas.config`, else from the JVM's JAAS file. Only Kerberos loads the
 /// class; for other mechanisms the options are all that counts.
 record Jaas(String module, Map<String, String> options) {
+    private static final Logger LOG = LoggerFactory.getLogger(Jaas.class);
+    private static final String FILE_PROPERTY = "java.security.auth.login.config";
+    private static final Pattern LINE = Pattern.compile("Line (\\d+): ");
+
     /// Without options when nothing is configured.
     ///
     /// @param moduleName the simple name of the class
@@ -32,14 +42,42 @@ record Jaas(String module, Map<String, String> options) {
         } catch (IOException _) {
             throw config.unusable(
                     "sasl.jaas.config must have the form: %s required key=\"value\" ...;".formatted(moduleName));
-        } catch (SecurityException _) {
-            // The JVM's message quotes the file, which holds passwords.
-            throw config.unusable("the file that java.security.auth.login.config names is missing or is no JAAS file");
+        } catch (SecurityException e) {
+            throw config.unusable("%s, which %s names, %s".formatted(file(), FILE_PROPERTY, fault(e)));
         }
     }
 
+    private static String file() {
+        // A second equals sign tells the JVM to read no other file.
+        return System.getProperty(FILE_PROPERTY, "").replaceFirst("^=", "");
+    }
+
+    /// The JVM's message quotes the file, which holds passwords.
+    private static String fault(SecurityException refusal) {
+        if (!file().contains(":") && !Files.isReadable(Path.of(file()))) {
+            return "is missing or may not be read";
+        }
+        Matcher line = LINE.matcher(String.valueOf(refusal.getMessage()));
+        return "is no JAAS file%s; each module and each section ends with a semicolon"
+                .formatted(line.find() ? " at line " + line.group(1) : "");
+    }
+
     private static List<Jaas> inFile(ListenerConfig config) {
-        return Stream.of(config.name().toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer")
+        List<Jaas> modules = inSection(config.name().toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer");
+        if (modules.isEmpty() && !file().isEmpty()) {
+            boolean hasMark = !inSection(
+                            "\uFEFFKafkaServer", "\uFEFF" + config.name().toLowerCase(Locale.ROOT) + ".KafkaServer")
+                    .isEmpty();
+            LOG.warn(
+                    "{} has no section KafkaServer{}",
+                    file(),
+                    hasMark ? ": it begins with a byte-order mark; save it without" : "");
+        }
+        return modules;
+    }
+
+    private static List<Jaas> inSection(String... names) {
+        return Stream.of(names)
                 .map(Configuration.getConfiguration()::getAppConfigurationEntry)
                 .filter(Objects::nonNull)
                 .limit(1)

@@ -16,6 +16,9 @@ public interface Mechanism {
     /// @throws InvalidConfigurationException when the settings give the node no credential
     Function<String, Prover> provers();
 
+    /// Called once a second, to read again in the background what has become old. Must not block.
+    default void refresh() {}
+
     /// The server's side of a conversation.
     interface Verifier {
         Step evaluate(byte[] message) throws LoginFailedException;

@@ -36,6 +36,7 @@ final class OAuthBearer implements Mechanism {
     private final Jaas jaas;
     private final IdentityProvider provider;
     private final @Nullable JwtConsumer validator;
+    private @Nullable SigningKeys keys;
     private final String userClaim;
 
     OAuthBearer(ListenerConfig config, boolean accepts) {
@@ -76,9 +77,10 @@ final class OAuthBearer implements Mechanism {
             throw config.unusable(
                     "set sasl.oauthbearer.expected.issuer, or sasl.oauthbearer.allow.unverified.issuer=true");
         }
+        keys = new SigningKeys(config, provider);
         var rules = new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(AlgorithmConstraints.DISALLOW_NONE)
-                .setVerificationKeyResolver(new SigningKeys(config, provider))
+                .setVerificationKeyResolver(keys)
                 .setRequireIssuedAt()
                 .setAllowedClockSkewInSeconds(config.get(Settings.OAUTH_CLOCK_SKEW_SECONDS));
         if (!issuer.isEmpty()) {
@@ -87,6 +89,13 @@ final class OAuthBearer implements Mechanism {
         return audiences.isEmpty()
                 ? rules.setSkipDefaultAudienceValidation()
                 : rules.setExpectedAudience(audiences.toArray(String[]::new));
+    }
+
+    @Override
+    public void refresh() {
+        if (keys != null) {
+            keys.refreshWhenOld();
+        }
     }
 
     @Override

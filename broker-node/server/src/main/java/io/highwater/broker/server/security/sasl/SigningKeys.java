@@ -5,8 +5,12 @@ import io.highwater.broker.settings.Settings;
 import java.io.IOException;
 import java.security.Key;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeoutException;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.JsonWebSignature;
@@ -18,21 +22,29 @@ import org.jose4j.lang.UnresolvableKeyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The public keys of an OAuth provider (JWKS). They are read again when they are old or a token names another key.
-/// While the provider is away, the known keys stay in use.
+/// The public keys of an OAuth provider (JWKS). They are read again in the background, when they are old or a token
+/// names another key. While the provider is away, the known keys stay in use and no login with them waits.
 ///
-/// Thread-safety: any thread; may block.
+/// Thread-safety: any thread.
 final class SigningKeys implements VerificationKeyResolver {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
     /// Clients choose the key ids, so they must not choose how often the provider is asked.
     private static final long MIN_PAUSE_MS = 1_000;
 
+    /// A token with an unknown key waits so long for a reading, and only so many do at a time.
+    private static final long PATIENCE_MS = 2_000;
+
+    private static final int MAX_WAITING = 16;
+
     private final IdentityProvider provider;
     private final String url;
     private final long refreshMs;
-    private final ReentrantLock reading = new ReentrantLock();
+    private final Semaphore waiting = new Semaphore(MAX_WAITING);
     private volatile List<JsonWebKey> keys;
     private volatile long askedAtNs = System.nanoTime();
+
+    /// The newest reading; guarded by this object.
+    private Future<?> reading = CompletableFuture.completedFuture(null);
 
     SigningKeys(ListenerConfig config, IdentityProvider provider) {
         this.provider = provider;
@@ -49,25 +61,36 @@ final class SigningKeys implements VerificationKeyResolver {
     @Override
     public Key resolveKey(JsonWebSignature token, List<JsonWebStructure> nesting) throws UnresolvableKeyException {
         String id = token.getKeyIdHeaderValue();
-        boolean isUnknown = id != null && keys.stream().noneMatch(key -> id.equals(key.getKeyId()));
-        // Only a token that cannot be judged otherwise waits for a reading that is under way.
-        if (isUnknown) {
-            refreshAfter(MIN_PAUSE_MS);
-        } else if (!reading.isLocked()) {
-            refreshAfter(refreshMs);
+        if (keys.stream().noneMatch(key -> id == null || id.equals(key.getKeyId()))) {
+            await(refreshAfter(MIN_PAUSE_MS));
         }
         return new JwksVerificationKeyResolver(keys).resolveKey(token, nesting);
     }
 
-    private void refreshAfter(long ageMs) {
-        reading.lock();
+    /// Begins a reading if one is due.
+    void refreshWhenOld() {
+        var _ = refreshAfter(refreshMs);
+    }
+
+    private synchronized Future<?> refreshAfter(long ageMs) {
+        if (reading.isDone() && System.nanoTime() - askedAtNs >= TimeUnit.MILLISECONDS.toNanos(ageMs)) {
+            reading = CompletableFuture.runAsync(this::refresh, Thread::startVirtualThread);
+        }
+        return reading;
+    }
+
+    private void await(Future<?> newKeys) {
+        if (!waiting.tryAcquire()) {
+            return;
+        }
         try {
-            if (System.nanoTime() - askedAtNs >= TimeUnit.MILLISECONDS.toNanos(ageMs)) {
-                refresh();
-                askedAtNs = System.nanoTime();
-            }
+            newKeys.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a login goes on without the newest keys: {}", e.toString());
         } finally {
-            reading.unlock();
+            waiting.release();
         }
     }
 
@@ -76,6 +99,8 @@ final class SigningKeys implements VerificationKeyResolver {
             keys = read(provider, url);
         } catch (IOException e) {
             LOG.warn("the keys at {} cannot be read, and the known ones stay in use: {}", url, e.getMessage());
+        } finally {
+            askedAtNs = System.nanoTime();
         }
     }
 

@@ -7,6 +7,7 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -17,7 +18,8 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/// Certificates and keys in PEM. Text around the blocks and white space in them are ignored.
+/// Certificates and keys in PEM. Text around the blocks and white space in them are ignored, and so are line breaks
+/// that are written as a backslash and a letter.
 final class Pem {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END");
 
@@ -36,23 +38,35 @@ final class Pem {
     }
 
     /// @param password for an encrypted key
-    static PrivateKey key(String text, String algorithm, String password) throws GeneralSecurityException, IOException {
-        List<byte[]> plain = blocks(text, "PRIVATE KEY");
+    static PrivateKey key(String text, X509Certificate own, String password) throws GeneralSecurityException { List<byte[]> plain = blocks(text, "PRIVATE KEY");
         List<byte[]> encrypted = blocks(text, "ENCRYPTED PRIVATE KEY");
         if (plain.size() + encrypted.size() != 1) {
             throw new GeneralSecurityException(
                     "it needs exactly one key in PKCS#8; 'openssl pkcs8 -topk8' converts other forms");
         }
-        return KeyFactory.getInstance(algorithm)
-                .generatePrivate(
-                        plain.isEmpty()
-                                ? decrypt(encrypted.getFirst(), password)
-                                : new PKCS8EncodedKeySpec(plain.getFirst()));
+        var spec = plain.isEmpty() ? decrypt(encrypted.getFirst(), password) : new PKCS8EncodedKeySpec(plain.getFirst());
+        try {
+            return KeyFactory.getInstance(own.getPublicKey().getAlgorithm()).generatePrivate(spec);
+        } catch (InvalidKeySpecException e) {
+            throw new GeneralSecurityException(
+                    "the key does not belong to the first certificate, %s; the order is the node's own certificate, then its authorities"
+                            .formatted(own.getSubjectX500Principal().getName()),
+                    e);
+        }
     }
 
-    private static PKCS8EncodedKeySpec decrypt(byte[] block, String password)
-            throws GeneralSecurityException, IOException {
-        var encrypted = new EncryptedPrivateKeyInfo(block);
+    private static EncryptedPrivateKeyInfo encrypted(byte[] block) throws GeneralSecurityException {
+        try {
+            return new EncryptedPrivateKeyInfo(block);
+        } catch (IOException e) {
+            throw new GeneralSecurityException(
+                    "the key is encrypted in a way that Java cannot read, such as 3DES; 'openssl pkcs8 -topk8 -v2 aes256' converts it",
+                    e);
+        }
+    }
+
+    private static PKCS8EncodedKeySpec decrypt(byte[] block, String password) throws GeneralSecurityException {
+        var encrypted = encrypted(block);
         var secret = SecretKeyFactory.getInstance(encrypted.getAlgName())
                 .generateSecret(new PBEKeySpec(password.toCharArray()));
         var cipher = Cipher.getInstance(encrypted.getAlgName());
@@ -68,7 +82,7 @@ final class Pem {
         return BLOCK.matcher(text)
                 .results()
                 .filter(block -> block.group(1).equals(label))
-                .map(block -> Base64.getMimeDecoder().decode(block.group(2)))
+                .map(block -> Base64.getMimeDecoder().decode(block.group(2).replaceAll("\\\\[rn]", "")))
                 .toList();
     }
 }

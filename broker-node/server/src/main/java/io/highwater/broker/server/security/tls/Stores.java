@@ -1,5 +1,7 @@
 package io.highwater.broker.server.security.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.config.ListenerConfig;
 import io.highwater.broker.settings.Setting;
@@ -20,6 +22,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// A store that cannot be read throws [InvalidConfigurationException], with the file and without its password.
 public record Stores(ListenerConfig config) {
     private static final String PEM = "PEM";
+    private static final String JKS_MARK = "\u00fe\u00ed\u00fe\u00ed";
+    private static final String LONG_DER_SEQUENCE = "0\u0082";
     private static final int MAX_BYTES = 4_000_000;
 
     /// The keys with their chains; empty when no key store is named.
@@ -42,17 +47,16 @@ public record Stores(ListenerConfig config) {
                 return List.of();
             }
             return config.get(Settings.SSL_KEYSTORE_TYPE).equalsIgnoreCase(PEM)
-                    ? pemKey(TextFile.read(file(location)))
+                    ? pemKey(pem(location, Settings.SSL_KEYSTORE_TYPE))
                     : storedKeys(location);
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw unreadable(inline.isEmpty() ? "ssl.keystore.location = " + location : "ssl.keystore.key", e);
         }
     }
 
-    private List<PrivateKeyEntry> pemKey(String text) throws GeneralSecurityException, IOException {
+    private List<PrivateKeyEntry> pemKey(String text) throws GeneralSecurityException {
         List<X509Certificate> chain = Pem.certificates(text);
-        PrivateKey key =
-                Pem.key(text, chain.getFirst().getPublicKey().getAlgorithm(), config.get(Settings.SSL_KEY_PASSWORD));
+        PrivateKey key = Pem.key(text, chain.getFirst(), config.get(Settings.SSL_KEY_PASSWORD));
         return List.of(new PrivateKeyEntry(key, chain.toArray(X509Certificate[]::new)));
     }
 
@@ -60,7 +64,7 @@ public record Stores(ListenerConfig config) {
         String password = config.get(Settings.SSL_KEYSTORE_PASSWORD);
         String ofKey = config.get(Settings.SSL_KEY_PASSWORD);
         var protection = new KeyStore.PasswordProtection((ofKey.isEmpty() ? password : ofKey).toCharArray());
-        KeyStore store = open(location, config.get(Settings.SSL_KEYSTORE_TYPE), password);
+        KeyStore store = open(location, Settings.SSL_KEYSTORE_TYPE, password);
         var keys = new ArrayList<PrivateKeyEntry>();
         for (String alias : Collections.list(store.aliases())) {
             if (store.isKeyEntry(alias) && store.getEntry(alias, protection) instanceof PrivateKeyEntry key) {
@@ -97,11 +101,11 @@ public record Stores(ListenerConfig config) {
             return null;
         }
         if (inline.isEmpty() && !type.equalsIgnoreCase(PEM)) {
-            return open(location, type, config.get(Settings.SSL_TRUSTSTORE_PASSWORD));
+            return open(location, Settings.SSL_TRUSTSTORE_TYPE, config.get(Settings.SSL_TRUSTSTORE_PASSWORD));
         }
         KeyStore store = empty();
         for (X509Certificate certificate :
-                Pem.certificates(inline.isEmpty() ? TextFile.read(file(location)) : inline)) {
+                Pem.certificates(inline.isEmpty() ? pem(location, Settings.SSL_TRUSTSTORE_TYPE) : inline)) {
             store.setCertificateEntry("trusted-" + store.size(), certificate);
         }
         return store;
@@ -119,15 +123,46 @@ public record Stores(ListenerConfig config) {
         return store;
     }
 
-    private static KeyStore open(String location, String type, String password)
+    private static String pem(String location, Setting<String> typeSetting) throws IOException {
+        Path file = file(location);
+        try {
+            return TextFile.read(file);
+        } catch (IOException e) {
+            String found = typeOf(file).filter(type -> !type.equals(PEM)).orElseThrow(() -> e);
+            throw new IOException(otherType(found, typeSetting), e);
+        }
+    }
+
+    /// What a file looks like.
+    private static Optional<String> typeOf(Path file) throws IOException {
+        String content = Files.isReadable(file) ? Files.readString(file, ISO_8859_1) : "";
+        if (content.contains("-----BEGIN ")) {
+            return Optional.of(PEM);
+        }
+        if (content.startsWith(JKS_MARK)) {
+            return Optional.of("JKS");
+        }
+        return Optional.of("PKCS12").filter(_ -> content.startsWith(LONG_DER_SEQUENCE));
+    }
+
+    private static String otherType(String found, Setting<String> typeSetting) {
+        return "it looks like %s; set %s=%s".formatted(found, typeSetting.name(), found);
+    }
+
+    private KeyStore open(String location, Setting<String> typeSetting, String password)
             throws GeneralSecurityException, IOException {
+        String type = config.get(typeSetting);
         var store = KeyStore.getInstance(type);
         Path file = file(location);
         try (var in = Files.newInputStream(file)) {
             store.load(in, password.isEmpty() ? null : password.toCharArray());
             return store;
         } catch (IOException e) {
-            throw new IOException("as %s: %s".formatted(type, FileFault.reason(file, e)), e);
+            throw new IOException(
+                    typeOf(file).equals(Optional.of(PEM))
+                            ? otherType(PEM, typeSetting)
+                            : "as %s: %s".formatted(type, FileFault.reason(file, e)),
+                    e);
         }
     }
 

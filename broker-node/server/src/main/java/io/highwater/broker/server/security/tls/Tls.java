@@ -9,9 +9,13 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslHandler;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -57,11 +61,25 @@ public final class Tls {
                     "{} has the certificate of {}; TLS by {}",
                     config,
                     identity,
-                    contexts.client() instanceof JdkSslContext ? "the JVM" : OpenSsl.versionString());
+                    Objects.requireNonNullElse(contexts.server(), contexts.client()) instanceof JdkSslContext
+                            ? "the JVM"
+                            : OpenSsl.versionString());
             identity.outdated()
                     .or(() -> identity.untrusted(contexts.trust()))
                     .ifPresent(doubt -> LOG.warn("{}: {}", config, doubt));
         }
+    }
+
+    /// The certificates in use: the node's own with their chains, and those of a trust store that is configured.
+    public List<X509Certificate> certificates() {
+        TlsContexts current = contexts;
+        boolean hasTrustStore = !config.get(Settings.SSL_TRUSTSTORE_LOCATION).isEmpty()
+                || !config.get(Settings.SSL_TRUSTSTORE_CERTIFICATES).isEmpty();
+        return Stream.concat(
+                        current.identities().stream().flatMap(identity -> identity.chain().stream()),
+                        hasTrustStore ? Arrays.stream(current.trust().getAcceptedIssuers()) : Stream.empty())
+                .distinct()
+                .toList();
     }
 
     /// For an accepted connection.

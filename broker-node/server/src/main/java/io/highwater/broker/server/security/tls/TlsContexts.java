@@ -46,10 +46,12 @@ record TlsContexts(
                     .trustManager(trust)
                     .endpointIdentificationAlgorithm(nameCheck.isEmpty() ? null : nameCheck);
             boolean isNative = suitsBoringSsl(config, identities);
+            // BoringSSL does not let clients in whose keys are Ed25519, RSA-PSS or P-521.
+            boolean acceptsNatively = isNative && (clientAuth(config) == ClientAuth.NONE || wantsBoringSsl(config));
             return new TlsContexts(
                     identities,
                     trust,
-                    identities.isEmpty() ? null : build(server, config, isNative),
+                    identities.isEmpty() ? null : build(server, config, acceptsNatively),
                     build(client, config, isNative));
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw config.unusable("TLS cannot be set up: " + e.getMessage());
@@ -90,7 +92,7 @@ record TlsContexts(
 
     /// BoringSSL cannot restrict the cipher suites of TLS 1.3, and it serves fewer kinds of keys than the JVM.
     private static boolean suitsBoringSsl(ListenerConfig config, List<Identity> identities) {
-        return config.get(Settings.SSL_PROVIDER).isEmpty()
+        return provider(config).isEmpty()
                 && config.get(Settings.SSL_CIPHER_SUITES).isEmpty()
                 && Set.of("TLSv1.2", "TLSv1.3").containsAll(config.get(Settings.SSL_ENABLED_PROTOCOLS))
                 && identities.stream()
@@ -101,9 +103,18 @@ record TlsContexts(
                 && OpenSsl.isAvailable();
     }
 
+    private static boolean wantsBoringSsl(ListenerConfig config) {
+        return config.get(Settings.SSL_PROVIDER).equalsIgnoreCase("BoringSSL");
+    }
+
+    /// One of the JVM's; empty for the default.
+    private static String provider(ListenerConfig config) {
+        return wantsBoringSsl(config) ? "" : config.get(Settings.SSL_PROVIDER);
+    }
+
     private static SslContext build(SslContextBuilder builder, ListenerConfig config, boolean isNative)
             throws IOException {
-        String provider = config.get(Settings.SSL_PROVIDER);
+        String provider = provider(config);
         if (!provider.isEmpty() && Security.getProvider(provider) == null) {
             throw new IOException("ssl.provider = %s: this JVM has no such provider".formatted(provider));
         }

@@ -2,6 +2,8 @@ package io.highwater.broker.server.api.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchRequest;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FetchSessionsTest {
@@ -19,11 +22,44 @@ class FetchSessionsTest {
     private static final short VERSION = 17;
     private static final long LATER = 200_000;
 
-    private final FetchSessions sessions = new FetchSessions(Runnable::run, 2, new SplittableRandom(1));
+    private static final int UNREADABLE = 999;
+    private static final FetchSessions.Reader SHOP = new FetchSessions.Reader("shop", key -> key.partition() != UNREADABLE);
+    private static final FetchSessions.Reader OTHER = new FetchSessions.Reader("other", _ -> true);
+
+    private final Budget memory = new Budget(10_000, Usage.UNWATCHED);
+    private final FetchSessions sessions = new FetchSessions(Runnable::run, 2, memory, new SplittableRandom(1));
+
+    @Test
+    void nothingIsKeptForAPartitionThatTheClientCannotRead() {
+        assertThat(sessions.begin(request(0, 0, 0, UNREADABLE), VERSION, SHOP, 0).sessionId()).isZero();
+        int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
+
+        assertThat(sessions.begin(request(id, 1, UNREADABLE), VERSION, SHOP, 0).sessionId()).isZero();
+        assertThat(memory.heldBy("shop")).isZero();
+    }
+
+    @Test
+    void aUserWithoutRoomFetchesWithoutASession() {
+        var context = sessions.begin(request(0, 0, IntStream.range(0, 40).toArray()), VERSION, SHOP, 0);
+
+        assertThat(context.sessionId()).isZero();
+        assertThat(partitions(context)).hasSize(40);
+    }
+
+    @Test
+    void aUserWithAllSlotsGivesOneToAnother() {
+        int oldest = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
+        int newest = sessions.begin(request(0, 0, 0), VERSION, SHOP, 1).sessionId();
+
+        assertThat(sessions.begin(request(0, 0, 0), VERSION, OTHER, 2).sessionId()).isPositive();
+        assertThat(sessions.begin(request(oldest, 1), VERSION, SHOP, 3).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(sessions.begin(request(newest, 1), VERSION, OTHER, 3).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(sessions.begin(request(newest, 1), VERSION, SHOP, 3).error()).isEqualTo(ErrorCode.NONE);
+    }
 
     @Test
     void aFirstRequestOpensASessionAndNamesEverything() {
-        var context = sessions.begin(request(0, 0, 0, 1), VERSION, 0);
+        var context = sessions.begin(request(0, 0, 0, 1), VERSION, SHOP, 0);
 
         assertThat(context.error()).isEqualTo(ErrorCode.NONE);
         assertThat(context.sessionId()).isPositive();
@@ -33,9 +69,9 @@ class FetchSessionsTest {
 
     @Test
     void aLaterRequestNamesOnlyWhatChanged() {
-        int id = sessions.begin(request(0, 0, 0, 1), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0, 1), VERSION, SHOP, 0).sessionId();
 
-        var context = sessions.begin(request(id, 1, 2), VERSION, 0);
+        var context = sessions.begin(request(id, 1, 2), VERSION, SHOP, 0);
 
         assertThat(context.full()).isFalse();
         assertThat(partitions(context)).containsExactly(0, 1, 2);
@@ -43,52 +79,52 @@ class FetchSessionsTest {
 
     @Test
     void forgottenPartitionsAreNotReadAnyMore() {
-        int id = sessions.begin(request(0, 0, 0, 1), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0, 1), VERSION, SHOP, 0).sessionId();
         var request = request(id, 1);
         request.forgottenTopicsData()
                 .add(new FetchRequest.ForgottenTopic().topicId(TOPIC).partitions(new ArrayList<>(List.of(0))));
 
-        assertThat(partitions(sessions.begin(request, VERSION, 0))).containsExactly(1);
+        assertThat(partitions(sessions.begin(request, VERSION, SHOP, 0))).containsExactly(1);
     }
 
     @Test
     void aSessionThatReadsNothingAnyMoreIsClosed() {
-        int id = sessions.begin(request(0, 0, 0), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
         var request = request(id, 1);
         request.forgottenTopicsData()
                 .add(new FetchRequest.ForgottenTopic().topicId(TOPIC).partitions(new ArrayList<>(List.of(0))));
 
-        assertThat(sessions.begin(request, VERSION, 0).sessionId()).isZero();
+        assertThat(sessions.begin(request, VERSION, SHOP, 0).sessionId()).isZero();
         assertThat(sessions.size()).isZero();
     }
 
     @Test
     void aRequestOutOfTurnIsRefused() {
-        int id = sessions.begin(request(0, 0, 0), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
 
-        assertThat(sessions.begin(request(id, 2), VERSION, 0).error()).isEqualTo(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
-        assertThat(sessions.begin(request(id, 1), VERSION, 0).error()).isEqualTo(ErrorCode.NONE);
+        assertThat(sessions.begin(request(id, 2), VERSION, SHOP, 0).error()).isEqualTo(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
+        assertThat(sessions.begin(request(id, 1), VERSION, SHOP, 0).error()).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
     void anUnknownSessionIsRefused() {
-        assertThat(sessions.begin(request(4711, 1), VERSION, 0).error())
+        assertThat(sessions.begin(request(4711, 1), VERSION, SHOP, 0).error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     }
 
     @Test
     void aSessionByIdCannotGoOnByName() {
-        int id = sessions.begin(request(0, 0, 0), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
 
-        assertThat(sessions.begin(request(id, 1), (short) 12, 0).error())
+        assertThat(sessions.begin(request(id, 1), (short) 12, SHOP, 0).error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
     }
 
     @Test
     void theLastEpochEndsTheSessionAndIsAnsweredInFull() {
-        int id = sessions.begin(request(0, 0, 0), VERSION, 0).sessionId();
+        int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
 
-        var context = sessions.begin(request(id, -1, 0), VERSION, 0);
+        var context = sessions.begin(request(id, -1, 0), VERSION, SHOP, 0);
 
         assertThat(context.sessionId()).isZero();
         assertThat(context.full()).isTrue();
@@ -97,10 +133,10 @@ class FetchSessionsTest {
 
     @Test
     void whenAllSlotsAreTakenTheRequestStandsForItself() {
-        sessions.begin(request(0, 0, 0), VERSION, 0);
-        sessions.begin(request(0, 0, 0), VERSION, 0);
+        sessions.begin(request(0, 0, 0), VERSION, SHOP, 0);
+        sessions.begin(request(0, 0, 0), VERSION, SHOP, 0);
 
-        var context = sessions.begin(request(0, 0, 0), VERSION, 0);
+        var context = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0);
 
         assertThat(context.error()).isEqualTo(ErrorCode.NONE);
         assertThat(context.sessionId()).isZero();
@@ -108,11 +144,11 @@ class FetchSessionsTest {
 
     @Test
     void aSessionThatWasLongUnusedMakesRoom() {
-        int old = sessions.begin(request(0, 0, 0), VERSION, 0).sessionId();
-        sessions.begin(request(0, 0, 0), VERSION, LATER);
+        int old = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
+        sessions.begin(request(0, 0, 0), VERSION, SHOP, LATER);
 
-        assertThat(sessions.begin(request(0, 0, 0), VERSION, LATER).sessionId()).isPositive();
-        assertThat(sessions.begin(request(old, 1), VERSION, LATER).error())
+        assertThat(sessions.begin(request(0, 0, 0), VERSION, SHOP, LATER).sessionId()).isPositive();
+        assertThat(sessions.begin(request(old, 1), VERSION, SHOP, LATER).error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     }
 
@@ -135,14 +171,14 @@ class FetchSessionsTest {
 
     @Test
     void aPartitionIsReadAgainOnlyAfterItsReportOrANewPosition() {
-        var session = sessions.begin(request(0, 0, 0, 1, 2), VERSION, 0).session();
+        var session = sessions.begin(request(0, 0, 0, 1, 2), VERSION, SHOP, 0).session();
         var entries = session.takeDue();
-        assertThat(partitions(sessions.begin(request(session.id(), 1), VERSION, 0)))
+        assertThat(partitions(sessions.begin(request(session.id(), 1), VERSION, SHOP, 0)))
                 .isEmpty();
 
         entries.get(2).wake();
 
-        assertThat(partitions(sessions.begin(request(session.id(), 2, 0), VERSION, 0)))
+        assertThat(partitions(sessions.begin(request(session.id(), 2, 0), VERSION, SHOP, 0)))
                 .containsExactly(2, 0);
     }
 

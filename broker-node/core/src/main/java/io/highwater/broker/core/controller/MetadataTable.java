@@ -1,0 +1,78 @@
+package io.highwater.broker.core.controller;
+
+import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
+import io.highwater.broker.protocol.metadata.BrokerRegistrationChangeRecord;
+import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
+import io.highwater.broker.protocol.metadata.ConfigRecord;
+import io.highwater.broker.protocol.metadata.DelegationTokenRecord;
+import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
+import io.highwater.broker.protocol.metadata.UserScramCredentialRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/// The parts of the metadata that requests fill with names and values of their choice. Every node holds them in memory.
+public enum MetadataTable {
+    USERS,
+    TOKENS,
+    QUOTAS,
+    CONFIGS,
+    BROKERS;
+
+    /// What an entry takes on the heap without its characters.
+    private static final int ENTRY_BYTES = 220;
+
+    private static final int SETTING_BYTES = 120;
+
+    /// The table that a record may make larger.
+    public static Optional<MetadataTable> grownBy(MetadataRecord record) {
+        return Optional.ofNullable(
+                switch (record.message()) {
+                    case AccessControlEntryRecord _, UserScramCredentialRecord _ -> USERS;
+                    case DelegationTokenRecord _ -> TOKENS;
+                    case ClientQuotaRecord _ -> QUOTAS;
+                    case ConfigRecord _ -> CONFIGS;
+                    case RegisterBrokerRecord _, BrokerRegistrationChangeRecord _ -> BROKERS;
+                    default -> null;
+                });
+    }
+
+    /// About what the table takes on the heap. Looks at each of its entries.
+    public long bytes(MetadataImage image) {
+        var security = image.security();
+        return switch (this) {
+            case USERS ->
+                sum(security.acls().byId().values(), acl -> entry(acl.pattern().name(), acl.principal(), acl.host()))
+                        + sum(security.credentials().values(), user -> 2 * entry(user.name()) + user.salt().length);
+            case TOKENS -> sum(security.tokens().values(), TokenDecisions::bytes);
+            case QUOTAS -> sum(image.quotas().all().keySet(), entity -> ENTRY_BYTES + entry(entity.toString()));
+            case CONFIGS ->
+                sum(image.configs().entrySet(), one -> entry(one.getKey().name()) + bytes(one.getValue()));
+            case BROKERS -> sum(image.brokers().values(), MetadataTable::bytes);
+        };
+    }
+
+    private static long bytes(Map<String, String> settings) {
+        return sum(
+                settings.entrySet(),
+                one -> SETTING_BYTES + one.getKey().length() + one.getValue().length());
+    }
+
+    private static long bytes(BrokerImage broker) {
+        return entry(broker.rack().orElse(""))
+                + sum(broker.endpoints(), endpoint -> entry(endpoint.toString()))
+                + sum(broker.features().keySet(), MetadataTable::entry)
+                + (long) SETTING_BYTES
+                        * (broker.logDirs().size() + broker.cordoned().size());
+    }
+
+    private static long entry(String... texts) {
+        return ENTRY_BYTES + sum(List.of(texts), String::length);
+    }
+
+    private static <T> long sum(Collection<T> entries, ToLongFunction<T> bytes) {
+        return entries.stream().mapToLong(bytes).sum();
+    }
+}

@@ -1,0 +1,17 @@
+package io.highwater.broker.core.limit;
+
+/// Hears how much of a limit is used, and whom it refuses. Any thread may call it, and it must not block.
+public interface Usage {
+    Usage UNWATCHED = new Usage() {
+        @Override
+        public void changed(long amount) {}
+
+        @Override
+        public void refused(String owner) {}
+    };
+
+    /// @param amount what was taken; negative for what was given back
+    void changed(long amount);
+
+    void refused(String owner);
+}

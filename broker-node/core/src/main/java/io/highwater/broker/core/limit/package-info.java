@@ -1,0 +1,5 @@
+/// How the memory of a table is shared among users. Every table that clients can fill has a [Budget].
+@NullMarked
+package io.highwater.broker.core.limit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,181 @@
+package io.highwater.broker.core.transaction;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.record.Varint;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The transactional ids that have no open transaction and were not used lately, packed.
+///
+/// A Flink job takes a new id for each checkpoint, and each must be remembered until it expires: a forgotten id cannot
+/// fence its old producer. The ids are sorted into blocks, and each is stored as its difference from the one before.
+/// That is about 25 bytes for such an id, where an object takes 250.
+///
+/// ```
+/// entry: characters shared with the id before │ the rest of the id │ which numbers differ │ their differences
+/// ```
+final class IdleTransactions {
+    /// A block is unpacked for each look-up, and packed again for each change.
+    private static final int MAX_ENTRIES = 48;
+
+    private static final int MAX_BYTES = 8 * 1024;
+
+    /// What a block takes on the heap without its entries and the characters of its key.
+    private static final int BLOCK_BYTES = 240;
+
+    /// By their first id.
+    private final TreeMap<String, Block> blocks = new TreeMap<>();
+
+    private final Budget budget;
+
+    /// Never changed, so any thread may unpack it.
+    ///
+    /// @param owners      of its entries; an entry names its owner by the index
+    /// @param ownersBytes the memory that counts for each of them
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Block(byte[] entries, List<String> owners, int[] ownersBytes) {}
+
+    IdleTransactions(Budget budget) {
+        this.budget = budget;
+    }
+
+    /// A copy; to change it, [#remove] the id.
+    @Nullable
+    Transaction find(String id) {
+        var block = blocks.floorEntry(id);
+        return block == null
+                ? null
+                : unpack(block.getValue()).stream()
+                        .filter(known -> known.id().equals(id))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /// @param transaction with an id that is not here
+    void add(Transaction transaction) {
+        var floor = blocks.floorKey(transaction.id());
+        var key = floor == null ? blocks.ceilingKey(transaction.id()) : floor;
+        var entries = key == null ? new ArrayList<Transaction>() : take(key);
+        entries.add(transaction);
+        entries.sort(Comparator.comparing(Transaction::id));
+        put(entries);
+    }
+
+    void remove(String id) {
+        var key = blocks.floorKey(id);
+        if (key != null && find(id) != null) {
+            var entries = take(key);
+            entries.removeIf(known -> known.id().equals(id));
+            put(entries);
+        }
+    }
+
+    /// The ids of this moment. They are unpacked while the stream is read, by any thread.
+    Stream<Transaction> all() {
+        return List.copyOf(blocks.values()).stream().flatMap(block -> unpack(block).stream());
+    }
+
+    private List<Transaction> take(String key) {
+        var block = Objects.requireNonNull(blocks.remove(key));
+        charge(block, -1);
+        return unpack(block);
+    }
+
+    private void put(List<Transaction> sorted) {
+        if (sorted.isEmpty()) {
+            return;
+        }
+        var block = pack(sorted);
+        if (sorted.size() > MAX_ENTRIES || (sorted.size() > 1 && block.entries().length > MAX_BYTES)) {
+            put(sorted.subList(0, sorted.size() / 2));
+            put(sorted.subList(sorted.size() / 2, sorted.size()));
+        } else {
+            blocks.put(sorted.getFirst().id(), block);
+            charge(block, 1);
+        }
+    }
+
+    private void charge(Block block, int sign) {
+        for (int index = 0; index < block.owners().size(); index++) {
+            budget.add(block.owners().get(index), (long) sign * block.ownersBytes()[index]);
+        }
+    }
+
+    // ---- the format
+
+    private static Block pack(List<Transaction> sorted) {
+        var owners = sorted.stream().map(Transaction::owner).distinct().toList();
+        var ownersBytes = new int[owners.size()];
+        ownersBytes[0] = BLOCK_BYTES + 2 * sorted.getFirst().id().length();
+        var out = Unpooled.buffer();
+        var previousId = "";
+        var previous = new long[Transaction.NUMBERS + 1];
+        for (var transaction : sorted) {
+            int begin = out.writerIndex();
+            int owner = owners.indexOf(transaction.owner());
+            var numbers = Arrays.copyOf(transaction.numbers(), Transaction.NUMBERS + 1);
+            numbers[Transaction.NUMBERS] = owner;
+            writeId(out, previousId, transaction.id());
+            writeNumbers(out, previous, numbers);
+            ownersBytes[owner] += out.writerIndex() - begin;
+            previousId = transaction.id();
+            previous = numbers;
+        }
+        return new Block(ByteBufUtil.getBytes(out), List.copyOf(owners), ownersBytes);
+    }
+
+    private static void writeId(ByteBuf out, String previous, String id) {
+        int shared = 0;
+        while (shared < Math.min(previous.length(), id.length()) && previous.charAt(shared) == id.charAt(shared)) {
+            shared++;
+        }
+        if (shared > 0 && Character.isHighSurrogate(id.charAt(shared - 1))) {
+            shared--;
+        }
+        var rest = id.substring(shared).getBytes(UTF_8);
+        Varint.writeLong(out, shared);
+        Varint.writeLong(out, rest.length);
+        out.writeBytes(rest);
+    }
+
+    private static void writeNumbers(ByteBuf out, long[] previous, long[] numbers) {
+        long differing = 0;
+        for (int index = 0; index < numbers.length; index++) {
+            differing |= numbers[index] == previous[index] ? 0 : 1L << index;
+        }
+        Varint.writeLong(out, differing);
+        for (int index = 0; index < numbers.length; index++) {
+            if (numbers[index] != previous[index]) {
+                Varint.writeLong(out, numbers[index] - previous[index]);
+            }
+        }
+    }
+
+    private static List<Transaction> unpack(Block block) {
+        var in = Unpooled.wrappedBuffer(block.entries());
+        var entries = new ArrayList<Transaction>();
+        var id = "";
+        var numbers = new long[Transaction.NUMBERS + 1];
+        while (in.isReadable()) {
+            int shared = (int) Varint.readLong(in);
+            id = id.substring(0, shared).concat(in.readString((int) Varint.readLong(in), UTF_8));
+            long differing = Varint.readLong(in);
+            for (int index = 0; index < numbers.length; index++) {
+                numbers[index] += (differing & (1L << index)) == 0 ? 0 : Varint.readLong(in);
+            }
+            entries.add(new Transaction(id, block.owners().get((int) numbers[Transaction.NUMBERS]), numbers));
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,40 @@
+package io.highwater.broker.log.directory;
+
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.log.store.Seal;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+
+/// Tells whether Apache Kafka has used a directory since a journal was left in it. Apache Kafka knows nothing of the
+/// journal, and may have cut or rewritten the segments that it names.
+///
+/// The file `.highwater_witness` names a journal whose broker has sealed the checkpoints. Apache Kafka rewrites them
+/// without a seal: every five seconds, and whenever it cuts a log.
+record JournalWitness(Disk disk, Path directory, List<OffsetCheckpoint> checkpoints) {
+    private static final String FILE_NAME = ".highwater_witness";
+
+    /// Before the journal takes anything. Not forced: without the file a journal is restored.
+    void begin(long salt) {
+        try {
+            checkpoints.stream().filter(OffsetCheckpoint::isForeign).forEach(one -> one.write(one.read()));
+            disk.write(directory.resolve(FILE_NAME), Seal.of(Long.toString(salt)));
+        } catch (DiskFullException _) {
+            disk.delete(directory.resolve(FILE_NAME));
+        }
+    }
+
+    /// The salt of the journal that must not be restored.
+    OptionalLong outdatedSalt() {
+        var file = directory.resolve(FILE_NAME);
+        if (!disk.exists(file)) {
+            return OptionalLong.empty();
+        }
+        var salt = Seal.read(disk, file).map(String::strip).filter(text -> text.matches("-?\\d{1,19}"));
+        return salt.isPresent() && checkpoints.stream().anyMatch(OffsetCheckpoint::isForeign)
+                ? OptionalLong.of(new BigInteger(salt.get()).longValue())
+                : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,55 @@
+package io.highwater.broker.log.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Apache Kafka's form of a checkpoint: a line with the version 0, a line with the count, and a line for each entry.
+/// One with entries has a [Seal].
+public final class CheckpointText {
+    private CheckpointText() {}
+
+    /// @param entries each with its fields between spaces
+    public static byte[] encode(List<String> entries) {
+        return entries.isEmpty()
+                ? "0\n0\n".getBytes(UTF_8)
+                : Seal.of("0\n" + entries.size() + "\n" + String.join("\n", entries));
+    }
+
+    /// The entries of a file; none when it is missing, or damaged, which is reported.
+    ///
+    /// @param entry       makes one from its fields; may throw what parsing a number throws
+    /// @param consequence of damage, for the operator
+    public static <T> List<T> read(Disk disk, Path file, Function<String[], T> entry, String consequence) {
+        if (!disk.exists(file)) {
+            return List.of();
+        }
+        Optional<List<T>> entries = Seal.read(disk, file).flatMap(text -> decode(text, entry));
+        if (entries.isEmpty()) {
+            disk.reportDamage(file, "it is not what was written, and is passed over; " + consequence);
+        }
+        return entries.orElse(List.of());
+    }
+
+    private static <T> Optional<List<T>> decode(String text, Function<String[], T> entry) {
+        var lines = text.lines().toList();
+        try {
+            if (lines.isEmpty()) {
+                // Apache Kafka creates its checkpoints so.
+                return Optional.of(List.of());
+            }
+            if (!lines.getFirst().equals("0") || Integer.parseInt(lines.get(1)) != lines.size() - 2) {
+                return Optional.empty();
+            }
+            return Optional.of(lines.stream()
+                    .skip(2)
+                    .map(line -> entry.apply(line.split(" ", -1)))
+                    .toList());
+        } catch (NumberFormatException | IndexOutOfBoundsException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.highwater.broker.log.store;
+
+import io.highwater.broker.protocol.record.Crc32C;
+import io.netty.buffer.ByteBuf;
+
+/// Repairs bytes of which one bit has flipped. A CRC-32C says which bit it is, in anything up to 256 MiB.
+public final class FlippedBit {
+    private static final int POLYNOMIAL = 0x82F63B78;
+
+    private FlippedBit() {}
+
+    /// Flips the bit back, if a single one explains why the bytes have another checksum than `expected`.
+    ///
+    /// @return whether the bytes are right now; also when the bit was one of the checksum
+    public static boolean repair(ByteBuf bytes, int from, int length, int expected) {
+        int difference = expected ^ (int) Crc32C.compute(bytes, from, length);
+        if (Integer.bitCount(difference) <= 1) {
+            return true;
+        }
+        // The checksum is linear: `effect` is what a flip does to it, from the last bit backwards.
+        int effect = 1;
+        for (long bit = 8L * length - 1; bit >= 0; bit--) {
+            effect = (effect >>> 1) ^ (-(effect & 1) & POLYNOMIAL);
+            if (effect == difference) {
+                int at = from + (int) (bit / 8);
+                bytes.setByte(at, bytes.getByte(at) ^ (1 << (bit % 8)));
+                return true;
+            }
+        }
+        return false;
+    }
+}

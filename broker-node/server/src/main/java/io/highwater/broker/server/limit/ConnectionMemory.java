@@ -1,0 +1,147 @@
+package io.highwater.broker.server.limit;
+
+import io.highwater.broker.core.limit.Usage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The memory that connections hold together: bytes that were read, requests that are worked on, and answers that the
+/// client has not taken.
+///
+/// Unlike a table, it may take something away, because a client opens a closed connection again. When it is full, the
+/// largest connection of the user that holds most is closed. So a modest client notices nothing, also where all clients
+/// are the same user.
+///
+/// Thread-safety: any thread. A connection that holds only a few KiB takes no lock but its own.
+public final class ConnectionMemory {
+    /// What each connection may hold without being counted. The number of connections is bounded.
+    public static final int FREE_BYTES = 4 * 1024;
+
+    private static final int MODEST_BYTES = 64 * 1024;
+
+    private final long capacity;
+    private final Usage usage;
+    private final Set<Account> accounts = new LinkedHashSet<>();
+    private volatile long used;
+
+    /// @param capacity in bytes. A quarter more may be held while closed connections give their memory back
+    public ConnectionMemory(long capacity, Usage usage) {
+        this.capacity = capacity;
+        this.usage = usage;
+    }
+
+    /// What buffers count as. They lie outside the heap, where the JVM allows as much again and little else is kept.
+    public static long weightOfBuffers(long bytes) {
+        return bytes / 2;
+    }
+
+    private synchronized void enter(Account account, String owner, Runnable cutOff) {
+        account.owner = owner;
+        account.cutOff = cutOff;
+        accounts.add(account);
+    }
+
+    private synchronized void leave(Account account) {
+        accounts.remove(account);
+    }
+
+    private synchronized boolean book(Account account, long bytes) {
+        long growth = bytes - account.booked;
+        account.booked = bytes;
+        used = used + growth;
+        usage.changed(growth);
+        if (growth <= 0 || used <= capacity) {
+            return true;
+        }
+        makeRoom();
+        boolean fits = used <= capacity + capacity / (bytes <= MODEST_BYTES ? 4 : 8);
+        if (!fits && !account.isCutOff) {
+            cutOff(account);
+        }
+        return !account.isCutOff;
+    }
+
+    private void makeRoom() {
+        while (true) {
+            var byOwner = new LinkedHashMap<String, Long>();
+            staying().forEach(account -> byOwner.merge(account.owner, account.booked, Long::sum));
+            if (byOwner.values().stream().mapToLong(Long::longValue).sum() <= capacity) {
+                return;
+            }
+            String greediest = Collections.max(byOwner.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
+            staying()
+                    .filter(account -> account.owner.equals(greediest))
+                    .max(Comparator.comparingLong(account -> account.booked))
+                    .ifPresent(this::cutOff);
+        }
+    }
+
+    private Stream<Account> staying() {
+        return accounts.stream().filter(account -> account.booked > 0 && !account.isCutOff);
+    }
+
+    private void cutOff(Account account) {
+        account.isCutOff = true;
+        usage.refused(account.owner);
+        account.cutOff.run();
+    }
+
+    /// What one connection holds. It is counted from [#join] on.
+    public static final class Account {
+        /// Guarded by this account.
+        private @Nullable ConnectionMemory memory;
+
+        private long held;
+
+        /// This and the following fields are guarded by the memory.
+        private long booked;
+
+        private String owner = "";
+        private Runnable cutOff = () -> {};
+        private boolean isCutOff;
+
+        /// Moves to another memory, or to another owner.
+        ///
+        /// @param onCutOff closes the connection, later: any thread calls it, with a lock in hand
+        public synchronized void join(ConnectionMemory other, String user, Runnable onCutOff) {
+            if (memory != null) {
+                memory.book(this, 0);
+                memory.leave(this);
+            }
+            memory = other;
+            other.enter(this, user, onCutOff);
+            other.book(this, counted());
+        }
+
+        /// Counts more bytes, or fewer.
+        ///
+        /// @return false when the connection is closed for it; what was added must be given back all the same
+        public synchronized boolean add(long bytes) {
+            long before = counted();
+            held += bytes;
+            return memory == null || counted() == before || memory.book(this, counted());
+        }
+
+        /// Whether the connection should finish what it has begun before it begins more.
+        public synchronized boolean shouldWait() {
+            return held > MODEST_BYTES && memory != null && memory.used > memory.capacity / 2;
+        }
+
+        /// The connection is closed. What its requests still hold counts until they give it back.
+        public synchronized void close() {
+            if (memory != null) {
+                memory.leave(this);
+            }
+        }
+
+        private long counted() {
+            return Math.max(0, held - FREE_BYTES);
+        }
+    }
+}

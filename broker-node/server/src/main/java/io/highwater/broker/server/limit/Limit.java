@@ -1,0 +1,56 @@
+package io.highwater.broker.server.limit;
+
+import java.util.Locale;
+
+/// The limits of a node that follow from its heap. Each is a series of the metrics `highwater_limit_*`.
+public enum Limit {
+    CONNECTIONS(16 * 1024, "connections"),
+    /// On each listener.
+    PENDING_LOGINS(128 * 1024, "connections without a login"),
+    CONNECTION_MEMORY(4, "the requests and answers of connections"),
+    LOGIN_MEMORY(16, "the messages of connections without a login"),
+    /// Of one request when it is read, and of one answer.
+    MESSAGE_SIZE(5, "one request or answer"),
+    LARGE_REQUESTS(2, "large requests", "queued.max.request.bytes"),
+    FETCH_SESSIONS(16, "fetch sessions"),
+    REPLICA_SESSIONS(10, "the fetch sessions of followers"),
+    FIRST_BATCHES(32, "producers whose first batch was refused"),
+    QUOTA_METERS(32, "the rates of clients with a quota"),
+    GROUPS(6, "groups and their offsets", "highwater.group.state.max.bytes"),
+    TRANSACTIONAL_IDS(8, "transactional ids", "highwater.transaction.state.max.bytes"),
+    OPEN_TRANSACTIONS(8, "open transactions", "highwater.transaction.state.max.bytes"),
+    USERS(4, "ACLs and SCRAM credentials"),
+    TOKENS(16, "delegation tokens"),
+    QUOTAS(16, "quotas"),
+    CONFIGS(12, "the settings of topics, groups and brokers"),
+    BROKERS(64, "registered brokers");
+
+    private final int heapDivisor;
+    private final String subject;
+    private final String remedy;
+
+    Limit(int heapDivisor, String subject) {
+        this(heapDivisor, subject, "the heap");
+    }
+
+    Limit(int heapDivisor, String subject, String remedy) {
+        this.heapDivisor = heapDivisor;
+        this.subject = subject;
+        this.remedy = remedy;
+    }
+
+    /// In bytes; for connections their number.
+    public long capacity(long heapBytes) {
+        return heapBytes / heapDivisor;
+    }
+
+    /// Its name in metrics and in the log.
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// What has happened and what helps, for an operator.
+    public String complaint() {
+        return "there is no more room for %s; if this is real use, raise %s".formatted(subject, remedy);
+    }
+}

@@ -1,0 +1,112 @@
+package io.highwater.broker.server.limit;
+
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.limit.Usage;
+import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.metrics.Sample;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The capacities of one node, and how much of each is used. Every refusal is counted, and one line in ten seconds for
+/// each limit names the user.
+///
+/// Thread-safety: any thread.
+public final class Limits {
+    private static final Logger LOG = LoggerFactory.getLogger(Limits.class);
+    private static final long COMPLAINT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Map<Limit, Watch> watches = new EnumMap<>(Limit.class);
+
+    private volatile Runnable counting = () -> {};
+
+    /// @param configured capacities that do not follow from the heap
+    public Limits(long heapBytes, Map<Limit, Long> configured, MetricRegistry registry) {
+        for (Limit limit : Limit.values()) {
+            watches.put(limit, new Watch(limit, configured.getOrDefault(limit, limit.capacity(heapBytes))));
+        }
+        registry.gauge(
+                "highwater_limit_capacity",
+                "The size of a limit, in bytes or connections.",
+                () -> samples(watch -> watch.capacity));
+        registry.gauge("highwater_limit_used", "How much of a limit is used.", () -> {
+            counting.run();
+            return samples(watch -> watch.used.sum());
+        });
+        registry.counters(
+                "highwater_limit_refusals_total",
+                "How often a limit has refused something or closed a connection.",
+                () -> samples(watch -> watch.refusals.sum()));
+    }
+
+    /// For tables that are counted only when the metrics are read.
+    public void beforeReading(Runnable count) {
+        counting = count;
+    }
+
+    public long capacity(Limit limit) {
+        return watch(limit).capacity;
+    }
+
+    /// For a table that counts by itself.
+    public Usage usage(Limit limit) {
+        return watch(limit);
+    }
+
+    /// For the one table that has the whole capacity.
+    public Budget budget(Limit limit) {
+        return part(limit, 1);
+    }
+
+    /// For one of several tables that have equal parts of the capacity.
+    public Budget part(Limit limit, int parts) {
+        return new Budget(capacity(limit) / parts, usage(limit));
+    }
+
+    private Watch watch(Limit limit) {
+        return Objects.requireNonNull(watches.get(limit));
+    }
+
+    private List<Sample> samples(ToLongFunction<Watch> value) {
+        return watches.values().stream()
+                .map(watch -> new Sample(Sample.label("limit", watch.limit.label()), (double) value.applyAsLong(watch)))
+                .toList();
+    }
+
+    private static final class Watch implements Usage {
+        final Limit limit;
+        final long capacity;
+        final LongAdder used = new LongAdder();
+        final LongAdder refusals = new LongAdder();
+        private volatile long nextComplaintNs = System.nanoTime();
+
+        Watch(Limit limit, long capacity) {
+            this.limit = limit;
+            this.capacity = capacity;
+        }
+
+        @Override
+        public void changed(long amount) {
+            used.add(amount);
+        }
+
+        @Override
+        public void refused(String owner) {
+            refusals.increment();
+            long nowNs = System.nanoTime();
+            if (nowNs - nextComplaintNs >= 0) {
+                nextComplaintNs = nowNs + COMPLAINT_NS;
+                LOG.atWarn()
+                        .addKeyValue("limit", limit.label())
+                        .addKeyValue("user", owner)
+                        .log(limit.complaint());
+            }
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.highwater.broker.server.metrics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Answers HTTP requests without a body, one for each connection. The port needs no login, so everything is bounded:
+/// connections, the size of a request, and time. The JDK's server has such limits only for a whole JVM, which an
+/// embedded broker does not own.
+///
+/// Thread-safety: any thread may close it.
+final class PageServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
+
+    /// Beyond so many the oldest is closed, so a client that asks promptly gets through.
+    private static final int MAX_CONNECTIONS = 64;
+
+    /// Browsers send all cookies of a host to each of its ports.
+    private static final int MAX_REQUEST_BYTES = 32 * 1024;
+
+    private static final Pattern REQUEST = Pattern.compile("([A-Z]+) (?:http://[^/ ]*)?(/\\S*) HTTP/1\\.\\d\\r?\\n");
+    private static final Duration RETRY = Duration.ofMillis(100);
+
+    private final ServerSocket socket = new ServerSocket();
+    private final Pages pages;
+    private final Duration patience;
+    private final Runnable onCutOff;
+
+    /// With the threads that serve them; the oldest first. Guarded by itself.
+    private final SequencedMap<Socket, Thread> connections = new LinkedHashMap<>();
+
+    /// Makes the answers; called on a thread of its own for each request.
+    interface Pages {
+        /// Sends exactly one page.
+        void answer(String path, Response response) throws IOException, InterruptedException;
+    }
+
+    interface Response {
+        /// @param status with its reason, such as `200 OK`
+        void send(String status, String type, String body) throws IOException;
+    }
+
+    /// Binds at once.
+    ///
+    /// @param patience how long a client may take from connecting until it has its answer
+    /// @param onCutOff hears of each connection that is closed because of a limit
+    PageServer(InetSocketAddress address, Pages pages, Duration patience, Runnable onCutOff) throws IOException {
+        this.pages = pages;
+        this.patience = patience;
+        this.onCutOff = onCutOff;
+        try {
+            socket.bind(address);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+        Thread.ofPlatform().name("status-page").daemon().start(this::accept);
+    }
+
+    int port() {
+        return socket.getLocalPort();
+    }
+
+    @Override
+    public void close() {
+        closeQuietly(socket);
+        synchronized (connections) {
+            List.copyOf(connections.keySet()).forEach(this::end);
+        }
+    }
+
+    private void accept() {
+        while (!socket.isClosed()) {
+            try {
+                admit(socket.accept());
+            } catch (IOException e) {
+                LOG.debug("the status page could not accept a connection: {}", e.getMessage());
+                LockSupport.parkNanos(RETRY.toNanos());
+            }
+        }
+    }
+
+    private void admit(Socket client) {
+        Thread serving = Thread.ofVirtual().unstarted(() -> serve(client));
+        synchronized (connections) {
+            if (connections.size() >= MAX_CONNECTIONS) {
+                cutOff(connections.firstEntry().getKey());
+            }
+            connections.put(client, serving);
+            serving.start();
+        }
+    }
+
+    private void serve(Socket client) {
+        Thread deadline = Thread.startVirtualThread(() -> cutOffLater(client));
+        try {
+            Matcher request = REQUEST.matcher(head(new BufferedInputStream(client.getInputStream())));
+            if (request.lookingAt()) {
+                boolean hasBody = !request.group(1).equals("HEAD");
+                pages.answer(request.group(2), (status, type, body) -> send(client, status, type, body, hasBody));
+            } else {
+                send(client, "400 Bad Request", "text/plain", "this port speaks HTTP; try /metrics or /health\n", true);
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.debug("a client of the status page has gone: {}", e.getMessage());
+        } finally {
+            deadline.interrupt();
+            end(client);
+        }
+    }
+
+    /// Up to the empty line.
+    private String head(InputStream in) throws IOException {
+        var head = new StringBuilder();
+        int lineLength = 0;
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            head.append((char) next);
+            if (next == '\n' && lineLength == 0) {
+                return head.toString();
+            }
+            if (head.length() > MAX_REQUEST_BYTES) {
+                onCutOff.run();
+                return "";
+            }
+            lineLength = next == '\n' ? 0 : lineLength + (next == '\r' ? 0 : 1);
+        }
+        throw new EOFException("the request has no end");
+    }
+
+    private static void send(Socket client, String status, String type, String body, boolean hasBody)
+            throws IOException {
+        byte[] bytes = body.getBytes(UTF_8);
+        var out = new BufferedOutputStream(client.getOutputStream());
+        out.write("HTTP/1.1 %s\r\nContent-Type: %s\r\nContent-Length: %s\r\nConnection: close\r\n\r\n"
+                .formatted(status, type, bytes.length)
+                .getBytes(UTF_8));
+        out.write(bytes, 0, hasBody ? bytes.length : 0);
+        out.flush();
+    }
+
+    private void cutOffLater(Socket client) {
+        try {
+            Thread.sleep(patience);
+            cutOff(client);
+        } catch (InterruptedException _) {
+            // The client has its answer.
+        }
+    }
+
+    private void cutOff(Socket client) {
+        onCutOff.run();
+        end(client);
+    }
+
+    private void end(Socket client) {
+        closeQuietly(client);
+        synchronized (connections) {
+            Thread serving = connections.remove(client);
+            if (serving != null) {
+                serving.interrupt();
+            }
+        }
+    }
+
+    private static void closeQuietly(Closeable closeable) {
+        try {
+            closeable.close();
+        } catch (IOException e) {
+            LOG.debug("a socket of the status page did not close well: {}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.highwater.broker.server.runtime.coordinator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.record.Header;
+import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The user that a group or a transactional id belongs to, as a header of its records. So each user's share of the
+/// tables is the same after a coordinator was loaded again. Apache Kafka passes over the header.
+public final class OwnerHeader {
+    private static final String KEY = "highwater.user";
+
+    private OwnerHeader() {}
+
+    /// Appends a record of a coordinator; without a header where clients do not log in.
+    public static void append(RecordBatchBuilder batch, long nowMs, byte[] key, byte @Nullable [] value, String owner) {
+        batch.append(
+                nowMs,
+                Unpooled.wrappedBuffer(key),
+                value == null ? null : Unpooled.wrappedBuffer(value),
+                owner.equals(Budget.ANONYMOUS)
+                        ? List.of()
+                        : List.of(new Header(KEY, Unpooled.wrappedBuffer(owner.getBytes(UTF_8)))));
+    }
+
+    static String read(List<Header> headers) {
+        for (Header header : headers) {
+            ByteBuf value = header.value();
+            if (value != null && header.key().equals(KEY)) {
+                // Thousands of entries have the same few users.
+                return value.toString(UTF_8).intern();
+            }
+        }
+        return Budget.ANONYMOUS;
+    }
+}

@@ -1,0 +1,76 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.core.raft.ReplicaKey;
+import io.highwater.broker.core.raft.Voter;
+import io.highwater.broker.core.raft.VoterSet;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.config.QuorumVoter;
+import io.highwater.broker.server.runtime.controller.Registration;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.quorum.QuorumSearch;
+import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.settings.Settings;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// How a node whose disk does not tell yet comes to its cluster: it founds one alone or with the other voters of its
+/// configuration, or asks the existing nodes.
+///
+/// Thread-safety: as that of [BrokerNode]; may block until a node answers.
+public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, SecureRandom random) {
+
+    /// The voters of a new cluster start at the same time and must come to the same id without talking; a node that
+    /// joins later can ask.
+    public String newClusterId() {
+        if (config.isAlone()) {
+            return Uuid.random(random).toString();
+        }
+        int nodeId = config.get(Settings.NODE_ID);
+        if (config.voters().stream().noneMatch(voter -> voter.id() == nodeId)) {
+            return search().clusterId().toCompletableFuture().join();
+        }
+        String voters =
+                config.voters().stream().map(QuorumVoter::toString).sorted().collect(Collectors.joining(","));
+        UUID id = UUID.nameUUIDFromBytes(voters.getBytes(StandardCharsets.UTF_8));
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+    }
+
+    /// The voters of the metadata log.
+    ///
+    /// @param controllers where this node's controller is reached
+    /// @param directoryId of this node's metadata log; those of other voters are not known
+    public VoterSet voters(List<Registration.Address> controllers, Uuid directoryId) {
+        int nodeId = config.get(Settings.NODE_ID);
+        if (config.isAlone()) {
+            return VoterSet.of(List.of(new Voter(new ReplicaKey(nodeId, directoryId), endpoints(controllers))));
+        }
+        if (config.voters().isEmpty()) {
+            return search().voters().toCompletableFuture().join();
+        }
+        return VoterSet.of(config.voters().stream()
+                .map(voter -> new Voter(
+                        new ReplicaKey(voter.id(), voter.id() == nodeId ? directoryId : Uuid.ZERO),
+                        List.of(new Voter.Endpoint(config.controllerListener(), voter.host(), voter.port()))))
+                .toList());
+    }
+
+    private QuorumSearch search() {
+        Stream<Peer> servers =
+                config.bootstrapServers().stream().map(server -> new Peer(-1, server.host(), server.port()));
+        Stream<Peer> voters = config.voters().stream().map(voter -> new Peer(voter.id(), voter.host(), voter.port()));
+        return new QuorumSearch(
+                shards.first(), peers, Stream.concat(servers, voters).toList());
+    }
+
+    private static List<Voter.Endpoint> endpoints(List<Registration.Address> addresses) {
+        return addresses.stream()
+                .map(address -> new Voter.Endpoint(address.listener(), address.host(), address.port()))
+                .toList();
+    }
+}

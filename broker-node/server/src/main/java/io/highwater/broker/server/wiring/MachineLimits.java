@@ -1,0 +1,54 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.server.limit.Limit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What this process can hold at most, by the memory and the files that it may have.
+final class MachineLimits {
+    /// A broker with a heap of 128 MB becomes slow at 16,000 replicas and ends at 20,000.
+    private static final long HEAP_BYTES_PER_REPLICA = 12 * 1024;
+
+    /// A producer takes about 280 bytes in each partition, so that all together have a seventh of the heap.
+    private static final long HEAP_BYTES_PER_PRODUCER = 2 * 1024;
+    /// So many are looked through within milliseconds.
+    private static final int MAX_PRODUCERS = 500_000;
+
+    private static final Path LIMITS = Path.of("/proc/self/limits");
+    private static final Pattern OPEN_FILES = Pattern.compile("(?m)^Max open files\\s+(\\d+)");
+
+    private MachineLimits() {}
+
+    static int replicas() {
+        // Each replica has one file open, and one more for each closed segment.
+        return (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_REPLICA, openFiles() / 2);
+    }
+
+    static int producers() {
+        return (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_PRODUCER, MAX_PRODUCERS);
+    }
+
+    /// Sockets are open files, and must leave enough of them for the logs.
+    static long connections() {
+        return Math.min(Limit.CONNECTIONS.capacity(Runtime.getRuntime().maxMemory()), openFiles() / 3);
+    }
+
+    static long pendingLogins() {
+        return Math.min(Limit.PENDING_LOGINS.capacity(Runtime.getRuntime().maxMemory()), openFiles() / 24);
+    }
+
+    private static long openFiles() {
+        if (!Files.isReadable(LIMITS)) {
+            return Integer.MAX_VALUE;
+        }
+        try {
+            Matcher found = OPEN_FILES.matcher(Files.readString(LIMITS));
+            return found.find() ? Long.parseLong(found.group(1)) : Integer.MAX_VALUE;
+        } catch (IOException _) {
+            return Integer.MAX_VALUE;
+        }
+    }
+}

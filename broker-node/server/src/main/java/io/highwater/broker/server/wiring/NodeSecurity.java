@@ -1,0 +1,211 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.core.controller.security.SecurityImage;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.config.Endpoint;
+import io.highwater.broker.server.config.ListenerConfig;
+import io.highwater.broker.server.logging.DenialLog;
+import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.metrics.Sample;
+import io.highwater.broker.server.net.Credentials;
+import io.highwater.broker.server.net.Entrance;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.quorum.FormattedUsers;
+import io.highwater.broker.server.security.Authorizer;
+import io.highwater.broker.server.security.sasl.FirstUsers;
+import io.highwater.broker.server.security.sasl.Mechanism;
+import io.highwater.broker.server.security.sasl.Mechanisms;
+import io.highwater.broker.server.security.tls.Tls;
+import io.highwater.broker.settings.Setting;
+import io.highwater.broker.settings.Settings;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The security of one node, put together from its settings: what each listener asks for, and what the node shows to
+/// others. Once a second it looks whether certificates have changed, and whether the keys of OAuth providers are old.
+public final class NodeSecurity implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSecurity.class);
+    private static final long REFRESH_MS = 1_000;
+
+    private final BrokerConfig config;
+    private final List<MetadataRecord> firstUsers;
+    private final SecurityImage ofNewCluster;
+    private final Map<String, Tls> tls = new HashMap<>();
+    private final Map<String, Entrance> entrances = new HashMap<>();
+    private final Credentials forBrokers;
+    private final Credentials forControllers;
+    private final DenialLog denials;
+    private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
+    private @Nullable ScheduledExecutorService watch;
+
+    /// Reads keys and asks identity providers. Blocking.
+    ///
+    /// @throws InvalidConfigurationException when a listener could not work
+    public NodeSecurity(BrokerConfig config, Disk disk) {
+        this.config = config;
+        this.firstUsers = Stream.concat(
+                        FormattedUsers.read(disk, config.metadataLogDir()).stream(),
+                        FirstUsers.parse(config.get(Settings.FIRST_SCRAM_USERS)).stream())
+                .toList();
+        this.ofNewCluster = MetadataImage.EMPTY.apply(firstUsers).security();
+        for (Endpoint endpoint : config.allListeners()) {
+            ListenerConfig listener = config.listener(endpoint.listener());
+            entrances.put(
+                    listener.name(),
+                    new Entrance(
+                            tls(listener, true),
+                            listener.protocol().usesSasl()
+                                    ? Optional.of(Mechanisms.of(listener, this::users))
+                                    : Optional.empty()));
+        }
+        this.forBrokers = config.isBroker()
+                ? credentials(config.interBrokerListener(), Settings.SASL_INTER_BROKER_MECHANISM)
+                : Credentials.NONE;
+        this.forControllers = config.get(Settings.CONTROLLER_LISTENER_NAMES).isEmpty()
+                ? forBrokers
+                : credentials(config.controllerListener(), Settings.SASL_CONTROLLER_MECHANISM);
+        this.denials = new DenialLog(config.get(Settings.AUTHORIZER_LOG));
+    }
+
+    private Optional<Tls> tls(ListenerConfig listener, boolean accepts) {
+        boolean isBetweenNodes = List.of(config.interBrokerListener(), config.controllerListener())
+                .contains(listener.name());
+        return listener.protocol().usesTls()
+                ? Optional.of(tls.computeIfAbsent(listener.name(), _ -> new Tls(listener, accepts, isBetweenNodes)))
+                : Optional.empty();
+    }
+
+    private Credentials credentials(String name, Setting<String> setting) {
+        ListenerConfig listener = config.listener(name);
+        return new Credentials(
+                tls(listener, false),
+                listener.protocol().usesSasl() ? Optional.of(login(listener, setting)) : Optional.empty());
+    }
+
+    /// A node that is alone needs no credential until another one joins it.
+    private Credentials.Login login(ListenerConfig listener, Setting<String> setting) {
+        String mechanism = config.get(setting);
+        if (config.isAlone()) {
+            return new Credentials.Login(
+                    mechanism, host -> Mechanisms.provers(listener, mechanism).apply(host));
+        }
+        if (entrances.containsKey(listener.name())
+                && !listener.get(Settings.SASL_ENABLED_MECHANISMS).contains(mechanism)) {
+            throw listener.unusable(
+                    "%s = %s is not among sasl.enabled.mechanisms".formatted(setting.name(), mechanism));
+        }
+        return new Credentials.Login(mechanism, Mechanisms.provers(listener, mechanism));
+    }
+
+    /// The controllers of a new cluster log in to each other before there is a metadata log (KAFKA-15513).
+    private SecurityImage users() {
+        MetadataImage known = image.get();
+        return known.features().isEmpty() ? ofNewCluster : known.security();
+    }
+
+    public List<MetadataRecord> firstUsers() {
+        return firstUsers;
+    }
+
+    /// The first users are made only with the cluster. To be called when the node is in service.
+    public void warnOfUsersThatAreNotThere() {
+        var known = users().credentials().keySet();
+        List<String> missing = ofNewCluster.credentials().keySet().stream()
+                .filter(user -> !known.contains(user))
+                .map(SecurityImage.ScramUser::name)
+                .distinct()
+                .toList();
+        if (!missing.isEmpty()) {
+            LOG.warn(
+                    "the cluster does not know {}: highwater.scram.users and --add-scram count only on the controller"
+                            + " that founds a cluster; add users with kafka-configs",
+                    missing);
+        }
+    }
+
+    /// When the certificates of the listeners expire.
+    public void register(MetricRegistry registry) {
+        registry.gauge(
+                "highwater_certificate_expiry_timestamp_seconds",
+                "When a certificate in a key store or trust store expires, in seconds since 1970.",
+                () -> tls.entrySet().stream()
+                        .flatMap(listener -> listener.getValue().certificates().stream()
+                                .map(certificate -> expiry(listener.getKey(), certificate)))
+                        .toList());
+    }
+
+    private static Sample expiry(String listener, X509Certificate certificate) {
+        return new Sample(
+                String.join(
+                        ",",
+                        Sample.label("listener", listener),
+                        Sample.label(
+                                "subject", certificate.getSubjectX500Principal().getName()),
+                        Sample.label("serial", certificate.getSerialNumber().toString(16))),
+                (double) certificate.getNotAfter().toInstant().getEpochSecond());
+    }
+
+    public Entrance entrance(String listener) {
+        return Objects.requireNonNull(entrances.get(listener));
+    }
+
+    public Credentials credentialsFor(Peer.Role role) {
+        return role == Peer.Role.BROKER ? forBrokers : forControllers;
+    }
+
+    public Authorizer authorizer(ClusterMetadata metadata) {
+        return new Authorizer(config, metadata::image, denials);
+    }
+
+    /// Takes credentials and dynamic settings from the metadata from now on.
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with its executor
+    public void follow(ClusterMetadata metadata) {
+        image = metadata::lastKnown;
+        if (config.isSecured()) {
+            refresh();
+            watch = Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("certificates").daemon().factory());
+            watch.scheduleWithFixedDelay(this::refresh, REFRESH_MS, REFRESH_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void refresh() {
+        Map<String, String> dynamic = image.get().config(ConfigResource.broker(config.get(Settings.NODE_ID)));
+        tls.values().forEach(listener -> listener.refresh(dynamic));
+        entrances.values().stream()
+                .flatMap(entrance -> entrance.sasl().stream())
+                .forEach(mechanisms -> mechanisms.byName().values().forEach(Mechanism::refresh));
+    }
+
+    /// Why a listener could not work with these dynamic settings. Blocking.
+    public Optional<String> problem(Map<String, String> dynamic) {
+        return tls.values().stream()
+                .flatMap(listener -> listener.problem(dynamic).stream())
+                .findFirst();
+    }
+
+    @Override
+    public void close() {
+        if (watch != null) {
+            watch.close();
+        }
+        denials.close();
+    }
+}

@@ -1,0 +1,202 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.core.controller.ControllerSettings;
+import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.core.controller.TokenDecisions;
+import io.highwater.broker.core.group.GroupSettings;
+import io.highwater.broker.core.raft.RaftSettings;
+import io.highwater.broker.core.raft.VoterSet;
+import io.highwater.broker.core.transaction.TransactionSettings;
+import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.highwater.broker.server.api.fetch.FetchHandler;
+import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.limit.Limit;
+import io.highwater.broker.server.limit.Limits;
+import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.server.runtime.controller.Membership;
+import io.highwater.broker.server.runtime.controller.QuorumSetup;
+import io.highwater.broker.server.runtime.controller.Registration;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.quota.QuotaSettings;
+import io.highwater.broker.server.runtime.replication.ReplicaFetchers;
+import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
+import io.highwater.broker.server.runtime.transaction.TransactionSetup;
+import io.highwater.broker.server.runtime.upkeep.CompactionSetup;
+import io.highwater.broker.server.runtime.upkeep.Upkeep;
+import io.highwater.broker.settings.Setting;
+import io.highwater.broker.settings.Settings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// The configuration file as the parts of a node want it: to each its own.
+public record NodeSettings(BrokerConfig config) {
+    public ControllerSettings controller() {
+        return new ControllerSettings(
+                config.get(Settings.NUM_PARTITIONS),
+                config.get(Settings.DEFAULT_REPLICATION_FACTOR).shortValue(),
+                config.get(Settings.DELETE_TOPICS),
+                config.written(),
+                config.get(Settings.BROKER_SESSION_TIMEOUT_MS),
+                ControllerSettings.DEFAULTS.disconnectGraceMs(),
+                config.get(Settings.AUTO_LEADER_REBALANCE)
+                        ? TimeUnit.SECONDS.toMillis(config.get(Settings.LEADER_IMBALANCE_CHECK_SECONDS))
+                        : 0,
+                maxReplicas());
+    }
+
+    private int maxReplicas() {
+        int configured = config.get(Settings.MAX_REPLICAS_PER_BROKER);
+        return configured > 0 ? configured : MachineLimits.replicas();
+    }
+
+    /// How many idempotent producers the partitions of this node remember together.
+    public int maxProducers() {
+        int configured = config.get(Settings.MAX_PRODUCERS_PER_BROKER);
+        return configured > 0 ? configured : MachineLimits.producers();
+    }
+
+    /// @param configured  the voters, used only while the metadata log does not name them
+    /// @param controllers where this node's controller is reached
+    public QuorumSetup quorum(Supplier<VoterSet> configured, List<Registration.Address> controllers) {
+        var raft = new RaftSettings(
+                config.get(Settings.QUORUM_ELECTION_TIMEOUT_MS),
+                config.get(Settings.QUORUM_ELECTION_BACKOFF_MS),
+                config.get(Settings.QUORUM_FETCH_TIMEOUT_MS),
+                Math.min(RaftSettings.DEFAULT.fetchMaxWaitMs(), config.get(Settings.QUORUM_FETCH_TIMEOUT_MS) / 3),
+                config.get(Settings.QUORUM_RETRY_BACKOFF_MS),
+                RaftSettings.DEFAULT.disconnectGraceMs());
+        int nodeId = config.get(Settings.NODE_ID);
+        // The list of voters knows best how others reach this node, so it has the last word.
+        List<Peer> addresses = Stream.concat(
+                        controllers.stream().limit(1).map(self -> new Peer(nodeId, self.host(), self.port())),
+                        config.voters().stream().map(voter -> new Peer(voter.id(), voter.host(), voter.port())))
+                .toList();
+        return new QuorumSetup(
+                nodeId, configured, addresses, raft, config.get(Settings.METADATA_BYTES_BETWEEN_SNAPSHOTS));
+    }
+
+    public Membership.Settings membership() {
+        return new Membership.Settings(
+                config.get(Settings.BROKER_HEARTBEAT_INTERVAL_MS), config.get(Settings.BROKER_SESSION_TIMEOUT_MS));
+    }
+
+    public GroupSettings groups() {
+        return new GroupSettings(
+                config.get(Settings.GROUP_MIN_SESSION_TIMEOUT_MS),
+                config.get(Settings.GROUP_MAX_SESSION_TIMEOUT_MS),
+                config.get(Settings.GROUP_INITIAL_REBALANCE_DELAY_MS),
+                config.get(Settings.GROUP_MAX_SIZE),
+                GroupSettings.DEFAULTS.newMemberJoinTimeoutMs(),
+                config.get(Settings.OFFSET_METADATA_MAX_BYTES),
+                config.get(Settings.OFFSETS_RETENTION_MINUTES) * 60_000L,
+                config.get(Settings.OFFSETS_RETENTION_CHECK_MS));
+    }
+
+    public Limits limits(MetricRegistry registry) {
+        var capacities = new HashMap<>(Map.of(
+                Limit.CONNECTIONS, MachineLimits.connections(),
+                Limit.PENDING_LOGINS, MachineLimits.pendingLogins(),
+                Limit.TOKENS, TokenDecisions.MAX_BYTES,
+                Limit.LARGE_REQUESTS, config.get(Settings.QUEUED_MAX_REQUEST_BYTES),
+                Limit.GROUPS, config.get(Settings.GROUPS_MAX_BYTES),
+                Limit.TRANSACTIONAL_IDS, config.get(Settings.TRANSACTIONS_MAX_BYTES),
+                Limit.OPEN_TRANSACTIONS, config.get(Settings.TRANSACTIONS_MAX_BYTES)));
+        capacities.values().removeIf(capacity -> capacity <= 0);
+        return new Limits(Runtime.getRuntime().maxMemory(), capacities, registry);
+    }
+
+    /// A topic that is created on demand. What this node does not set itself is left to the controller (KIP-1211).
+    public CreatableTopic ordinaryTopic(String name) {
+        return new CreatableTopic()
+                .name(name)
+                .numPartitions(writtenOrDefault(Settings.NUM_PARTITIONS))
+                .replicationFactor((short) writtenOrDefault(Settings.DEFAULT_REPLICATION_FACTOR));
+    }
+
+    private int writtenOrDefault(Setting<Integer> setting) {
+        return config.written(setting.name()).isPresent() ? config.get(setting) : -1;
+    }
+
+    public TransactionSetup transactions(LiveSettings live, Limits limits) {
+        long maxBytes = limits.capacity(Limit.TRANSACTIONAL_IDS);
+        return new TransactionSetup(
+                config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS),
+                // Shared by all coordinators of the cluster, because one node may get them all.
+                new TransactionSettings(
+                        config.get(Settings.TRANSACTIONAL_ID_EXPIRATION_MS),
+                        maxBytes / config.get(Settings.TRANSACTIONS_PARTITIONS)),
+                config.get(Settings.TRANSACTION_TIMEOUT_CHECK_MS),
+                config.get(Settings.TRANSACTIONAL_ID_EXPIRATION_CHECK_MS),
+                config.get(Settings.TRANSACTION_END_WAIT_MS),
+                () -> live.get(Settings.TRANSACTION_VERIFICATION));
+    }
+
+    public List<CreatableTopic> internalTopics() {
+        return List.of(
+                InternalTopics.consumerOffsets(
+                        config.get(Settings.OFFSETS_PARTITIONS),
+                        config.get(Settings.OFFSETS_REPLICATION_FACTOR).shortValue(),
+                        config.get(Settings.OFFSETS_SEGMENT_BYTES)),
+                InternalTopics.transactionState(
+                        config.get(Settings.TRANSACTIONS_PARTITIONS),
+                        config.get(Settings.TRANSACTIONS_REPLICATION_FACTOR).shortValue(),
+                        config.get(Settings.TRANSACTIONS_MIN_ISR),
+                        config.get(Settings.TRANSACTIONS_SEGMENT_BYTES)));
+    }
+
+    public TokenDecisions tokens(RandomGenerator random) {
+        return new TokenDecisions(
+                config.get(Settings.TOKEN_MAX_LIFETIME_MS), config.get(Settings.TOKEN_EXPIRY_MS), random);
+    }
+
+    public QuotaSettings quotas() {
+        return QuotaSettings.of(
+                config.get(Settings.QUOTA_WINDOWS),
+                config.get(Settings.QUOTA_WINDOW_SECONDS),
+                config.get(Settings.CONTROLLER_QUOTA_WINDOWS),
+                config.get(Settings.CONTROLLER_QUOTA_WINDOW_SECONDS));
+    }
+
+    public FetchHandler.Settings fetching(LiveSettings live) {
+        return new FetchHandler.Settings(
+                config.get(Settings.NODE_ID),
+                config.get(Settings.FETCH_SESSION_SLOTS),
+                config.get(Settings.REPLICA_SELECTOR_CLASS).endsWith(".RackAwareReplicaSelector"),
+                new ReplicationThrottle(() -> live.get(Settings.LEADER_THROTTLED_RATE)));
+    }
+
+    public ReplicaFetchers.Settings replicaFetchers() {
+        return new ReplicaFetchers.Settings(
+                config.get(Settings.NODE_ID),
+                config.get(Settings.REPLICA_FETCH_WAIT_MAX_MS),
+                config.get(Settings.REPLICA_FETCH_MAX_BYTES),
+                config.get(Settings.REPLICA_FETCH_RESPONSE_MAX_BYTES),
+                config.get(Settings.REPLICA_FETCH_BACKOFF_MS));
+    }
+
+    public Upkeep.Settings upkeep(LiveSettings live) {
+        return new Upkeep.Settings(
+                config.get(Settings.LOG_RETENTION_CHECK_INTERVAL_MS),
+                config.get(Settings.PRODUCER_ID_EXPIRATION_CHECK_MS),
+                () -> live.get(Settings.PRODUCER_ID_EXPIRATION_MS),
+                () -> compaction(live),
+                config.get(Settings.SCRUB_BYTES_PER_SECOND),
+                config.get(Settings.SCRUB_INTERVAL_MS));
+    }
+
+    /// As it is now: the cleaner's settings may change while the node runs.
+    private static CompactionSetup compaction(LiveSettings live) {
+        return new CompactionSetup(
+                live.get(Settings.CLEANER_THREADS),
+                live.get(Settings.CLEANER_IO_MAX_BYTES),
+                live.get(Settings.CLEANER_DEDUPE_BUFFER_SIZE),
+                live.get(Settings.CLEANER_IO_BUFFER_SIZE),
+                live.get(Settings.CLEANER_BACKOFF_MS));
+    }
+}

@@ -1,0 +1,102 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.message.FetchRequest;
+import io.highwater.broker.protocol.message.RequestHeader;
+import io.highwater.broker.protocol.wire.MalformedMessageException;
+import io.highwater.broker.protocol.wire.MessageReader;
+import io.highwater.broker.server.api.ClientConnection;
+import io.highwater.broker.server.api.Dispatcher;
+import io.highwater.broker.server.api.RefusedRequestException;
+import io.highwater.broker.server.api.Reply;
+import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The way from the sockets to the handlers. A node has to know its ports before it can build its handlers, and other
+/// nodes have to be heard before it can join them. So everything is turned away at first, then only clients: the node
+/// does not know topics and ACLs yet, and would say that a topic does not exist or may not be read.
+public final class ServiceGate implements Dispatcher.Releasing {
+    private static final Set<Short> BETWEEN_NODES = ids(
+            ApiKey.API_VERSIONS,
+            ApiKey.VOTE,
+            ApiKey.BEGIN_QUORUM_EPOCH,
+            ApiKey.END_QUORUM_EPOCH,
+            ApiKey.DESCRIBE_QUORUM,
+            ApiKey.FETCH_SNAPSHOT,
+            ApiKey.BROKER_REGISTRATION,
+            ApiKey.BROKER_HEARTBEAT,
+            ApiKey.ALTER_PARTITION,
+            ApiKey.ASSIGN_REPLICAS_TO_DIRS,
+            ApiKey.ALLOCATE_PRODUCER_IDS,
+            ApiKey.ADD_RAFT_VOTER,
+            ApiKey.REMOVE_RAFT_VOTER,
+            ApiKey.UPDATE_RAFT_VOTER,
+            ApiKey.ENVELOPE);
+
+    /// A fetch is read here before it is weighed. A larger one is asked again when the node is in service.
+    private static final int MAX_FETCH_BYTES = 256 * 1024;
+
+    private volatile @Nullable Dispatcher handlers;
+    private volatile boolean isOpen;
+
+    private static Set<Short> ids(ApiKey... keys) {
+        return Arrays.stream(keys).map(ApiKey::id).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// Other nodes are heard from now on.
+    public void hearNodes(Dispatcher ready) {
+        handlers = ready;
+    }
+
+    /// The node is in service.
+    public void open() {
+        isOpen = true;
+    }
+
+    @Override
+    public CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame, Runnable releaseFrame) {
+        if (!isOpen && !isFromANode(frame.slice())) {
+            throw new RefusedRequestException("the node is still joining its cluster");
+        }
+        return handlers().dispatch(connection, frame, releaseFrame);
+    }
+
+    private static boolean isFromANode(ByteBuf frame) {
+        short key = frame.getShort(0);
+        return key == ApiKey.FETCH.id() ? frame.readableBytes() <= MAX_FETCH_BYTES && isFetchOfANode(frame) : BETWEEN_NODES.contains(key);
+    }
+
+    /// Consumers fetch with the same request, and one that hears that it has no rights gives up.
+    private static boolean isFetchOfANode(ByteBuf frame) {
+        short version = frame.getShort(Short.BYTES);
+        if (version < FetchRequest.LOWEST_VERSION || version > FetchRequest.HIGHEST_VERSION) {
+            return false;
+        }
+        try {
+            var reader = new MessageReader(frame);
+            RequestHeader.read(reader, ApiKey.FETCH.requestHeaderVersion(version));
+            FetchRequest fetch = FetchRequest.read(reader, version);
+            return QuorumAnswers.isForQuorum(fetch) || fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0;
+        } catch (MalformedMessageException _) {
+            return false;
+        }
+    }
+
+    /// Answers what another node passes on for its clients: this one decides for the cluster before it is in service.
+    public CompletionStage<Reply> passedOn(ClientConnection connection, ByteBuf frame) {
+        return handlers().dispatch(connection, frame);
+    }
+
+    private Dispatcher handlers() {
+        Dispatcher ready = handlers;
+        if (ready == null) {
+            throw new RefusedRequestException("the node is still starting");
+        }
+        return ready;
+    }
+}

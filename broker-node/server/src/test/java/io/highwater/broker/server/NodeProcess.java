@@ -1,0 +1,86 @@
+package io.highwater.broker.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+
+/// A node in a JVM of its own, with the heap that it is shipped with.
+final class NodeProcess implements AutoCloseable {
+    private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
+
+    private final Path settings;
+    private final Path log;
+    private final int httpPort = RunningCluster.freePorts(1).getFirst();
+    private Process process;
+
+    /// Returns at once.
+    NodeProcess(Path directory, Map<String, String> values) throws IOException {
+        this.settings = Files.createDirectories(directory).resolve("server.properties");
+        this.log = directory.resolve("log");
+        var properties = new Properties();
+        properties.putAll(values);
+        properties.put("log.dirs", directory.resolve("data").toString());
+        properties.put("highwater.http.port", Integer.toString(httpPort));
+        try (var out = Files.newBufferedWriter(settings)) {
+            properties.store(out, null);
+        }
+        start();
+    }
+
+    void start() throws IOException {
+        process = new ProcessBuilder(
+                        TOOLS.resolve("java").toString(),
+                        "-Xmx128m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        settings.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /// The lines of its log that have this text.
+    List<String> logged(String text) throws IOException {
+        try (var lines = Files.lines(log)) {
+            return lines.filter(line -> line.contains(text)).map(line -> "%.400s".formatted(line)).toList();
+        }
+    }
+
+    /// The sum of the series that begin so.
+    double metric(String beginning) throws IOException {
+        try (var page = URI.create("http://127.0.0.1:%s/metrics".formatted(httpPort)).toURL().openStream()) {
+            return new String(page.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(beginning))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
+        }
+    }
+
+    /// What is on its heap after a collection, in bytes.
+    long liveBytes() throws IOException {
+        var jcmd = new ProcessBuilder(TOOLS.resolve("jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram").start();
+        String total = new String(jcmd.getInputStream().readAllBytes(), UTF_8).strip();
+        return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,37 @@
+package io.highwater.broker.server.api.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AnswerTimeTest {
+    private static final long NEVER = AnswerTime.NEVER;
+
+    private final AnswerTime time = AnswerTime.of(1_000, 500, true);
+
+    @Test
+    void recordsGoAtOnceUnlessMoreAreExpected() {
+        assertThat(time.dueMs(AnswerTime.Finding.URGENT, 0, NEVER, 1_000)).isEqualTo(1_000);
+        assertThat(time.dueMs(AnswerTime.Finding.URGENT, 1_003, NEVER, 1_000)).isEqualTo(1_003);
+    }
+
+    @Test
+    void aNewHighWatermarkWaitsALittleAndOnlyAfterAnAcknowledgement() {
+        assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_000)).isEqualTo(1_025);
+        assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030)).isEqualTo(1_030);
+        assertThat(AnswerTime.of(1_000, 500, false).dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030)).isEqualTo(1_500);
+    }
+
+    @Test
+    void withoutNewsTheFetchWaitsAsLongAsItAsksButNotForDays() {
+        assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, NEVER, 1_030)).isEqualTo(1_500);
+        assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, NEVER, 1_500)).isEqualTo(1_500);
+        assertThat(AnswerTime.of(0, Integer.MAX_VALUE, false).expiresMs()).isEqualTo(5_000);
+    }
+
+    @Test
+    void throttledRecordsAreLookedAtAgainWhenTheyMayGo() {
+        assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, 1_100, 1_030)).isEqualTo(1_100);
+        assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, 1_030, 1_030)).isEqualTo(1_031);
+    }
+}

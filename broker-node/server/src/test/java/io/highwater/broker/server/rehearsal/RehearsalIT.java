@@ -1,0 +1,15 @@
+package io.highwater.broker.server.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.broker.server.cli.CommandLine;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// Builds of images and the `highwater` script rely on it.
+class RehearsalIT {
+    @Test
+    void theWholePlayGoesWell() throws InterruptedException {
+        assertThat(new CommandLine(System.out, System.err, Map.of()).run("--rehearse")).isZero();
+    }
+}
