@@ -600,6 +600,7 @@
             <configuration>
               <systemPropertyVariables>
                 <hostile.requests>100000</hostile.requests>
+                <hostile.rounds>15</hostile.rounds>
                 <kill.rounds>100</kill.rounds>
                 <chaos.seconds>600</chaos.seconds>
                 <folders.all>true</folders.all>

@@ -193,6 +193,27 @@ groups:
           summary: "{{ $value }} coordinators or replicas of {{ $labels.service }} could not load or go on"
           look: "docs/operations.md, A broker is away"
 
+      - alert: BrokerFileDamaged
+        expr: highwater_damaged_files_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} has found {{ $value }} damaged files since its start"
+          look: "docs/operations.md, A broker is away"
+
+      - alert: BrokerLimitReached
+        expr: increase(highwater_limit_refusals_total[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The limit {{ $labels.limit }} of {{ $labels.service }} refuses clients"
+          look: "docs/operations.md, A broker is away"
+
+      - alert: BrokerCertificateExpires
+        expr: highwater_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.subject }} on {{ $labels.service }} expires within 14 days"
+          look: "docs/operations.md, A broker is away"
+
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (le) (rate(highwater_log_flush_seconds_bucket[5m]))) > 0.5
         for: 2m

@@ -57,7 +57,7 @@ class OwnControllerIT {
                 directory,
                 2,
                 Map.of(
-                        "num.partitions", "4",
+                        "num.partitions", "4", "offsets.topic.replication.factor", "2",
                         "default.replication.factor", "2",
                         "producer.id.expiration.check.interval.ms", "100"));
         admin = cluster.admin(1);

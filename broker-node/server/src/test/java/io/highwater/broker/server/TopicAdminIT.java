@@ -62,7 +62,7 @@ class TopicAdminIT {
         assertRefused(
                 InvalidReplicaAssignmentException.class, new NewTopic("elsewhere", Map.of(0, List.of(7))), "broker 7");
         assertRefused(
-                InvalidReplicaAssignmentException.class, new NewTopic("gappy", Map.of(1, List.of(1))), "without gaps");
+                InvalidReplicaAssignmentException.class, new NewTopic("gappy", Map.of(1, List.of(1))), "consecutive 0-based");
         assertRefused(
                 InvalidReplicaAssignmentException.class,
                 new NewTopic("doubled", Map.of(0, List.of(1, 1))),
@@ -117,7 +117,7 @@ class TopicAdminIT {
                 InvalidReplicaAssignmentException.class,
                 "growing",
                 NewPartitions.increaseTo(6, List.of(List.of(1))),
-                "2 partition(s)");
+                "2 additional partition(s)");
         assertGrowthRefused(PolicyViolationException.class, "growing", NewPartitions.increaseTo(20_000), "10000");
     }
 

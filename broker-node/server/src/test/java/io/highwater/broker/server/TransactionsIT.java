@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.InitProducerIdRequest;
 import io.highwater.broker.protocol.message.InitProducerIdResponse;
 import java.nio.file.Path;
@@ -110,34 +111,33 @@ class TransactionsIT {
     }
 
     @Test
-    void tenThousandIdsTakeBoundedMemoryAndSpareAnOpenTransaction() throws Exception {
+    void aFullTableRefusesNewIdsAndKeepsThoseThatItHas() throws Exception {
         try (var admin = broker.admin();
                 var producer = begun()) {
             producer.send(new ProducerRecord<>("events", "kept")).get();
 
+            int taken = 0;
             try (var client = new RawClient(broker.port())) {
-                for (int i = 0; i < 10_000; i++) {
+                for (short error = 0; error == 0; taken += error == 0 ? 1 : 0) {
                     client.send(
                             ApiKey.INIT_PRODUCER_ID,
                             (short) 1,
-                            i,
-                            new InitProducerIdRequest()
-                                    .transactionalId("once-" + i)
-                                    .transactionTimeoutMs(1_000));
-                    assertThat(InitProducerIdResponse.read(client.receive(i, (short) 0), (short) 1)
-                                    .errorCode())
-                            .isZero();
+                            taken,
+                            new InitProducerIdRequest().transactionalId("once-" + taken).transactionTimeoutMs(1_000));
+                    error = InitProducerIdResponse.read(client.receive(taken, (short) 0), (short) 1).errorCode();
+                    assertThat(ErrorCode.of(error)).isIn(ErrorCode.NONE, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+                    assertThat(taken).isLessThan(10_000);
                 }
             }
 
-            assertThat(admin.listTransactions().all().get()).hasSizeBetween(400, 500);
+            assertThat(admin.listTransactions().all().get()).hasSizeGreaterThan(1_000).hasSize(taken + 1);
             assertThat(admin.listTransactions(
                                     new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING)))
                             .all()
                             .get())
                     .extracting(TransactionListing::transactionalId)
                     .containsExactly("id");
-            assertThat(admin.listTransactions(matching("once-99\\d{2}")).all().get())
+            assertThat(admin.listTransactions(matching("once-1\\d{2}")).all().get())
                     .hasSize(100);
             producer.commitTransaction();
             assertThat(committed(1)).containsExactly("kept");

@@ -65,7 +65,7 @@ public final class DenialLog implements AutoCloseable {
             denials = 0;
         }
         if (++denials <= MAX_LINES_PER_SECOND) {
-            write(LineLogger.onOneLine(line.get()));
+            write(LineLogger.onOneLine("%.2000s".formatted(line.get())));
         }
     }
 

@@ -7,6 +7,8 @@ import java.util.List;
 ///
 /// @param labels in Prometheus' notation without the braces, such as `topic="orders",partition="3"`; may be empty
 public record Sample(String labels, double value) {
+    private static final int MAX_LABEL_LENGTH = 500;
+
     /// The only line of a metric.
     public static Sample of(double value) {
         return new Sample("", value);
@@ -22,8 +24,11 @@ public record Sample(String labels, double value) {
                         .toList();
     }
 
-    /// A label with its value made safe.
+    /// A label with its value made safe. Clients choose some values, so a very long one is cut off.
     public static String label(String name, String value) {
-        return name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
+        String shown = value.length() <= MAX_LABEL_LENGTH
+                ? value
+                : value.substring(0, MAX_LABEL_LENGTH) + "~" + Integer.toHexString(value.hashCode());
+        return name + "=\"" + shown.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
     }
 }

@@ -47,4 +47,11 @@ class MetricRegistryTest {
                 .contains("took_seconds_sum 0.0037\n")
                 .contains("took_seconds_count 2\n");
     }
+
+    @Test
+    void theLongestGroupIdsMakeShortAndDifferentLabels() {
+        String id = "x".repeat(Short.MAX_VALUE - 1);
+
+        assertThat(Sample.label("group", id + "a")).hasSizeLessThan(600).isNotEqualTo(Sample.label("group", id + "b"));
+    }
 }

@@ -9,13 +9,16 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Tells replicas of the metadata log, which the quorum serves, from all other clients that fetch.
 public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> others, QuorumAnswers quorum)
         implements Handler<FetchRequest, FetchResponse> {
-    @Override
+    private static final short FIRST_WITH_ENDPOINTS = 16;
+
+ @Override
     public Api<FetchRequest, FetchResponse> api() {
         return others.api();
     }
@@ -26,7 +29,7 @@ public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> other
             return others.handle(call, request);
         }
         return call.rights().allow(CLUSTER_ACTION)
-                ? quorum.fetch(request)
+                ? quorum.fetch(request).thenApply(answer -> call.version() >= FIRST_WITH_ENDPOINTS ? answer : answer.nodeEndpoints(List.of()))
                 : CompletableFuture.completedFuture(
                         new FetchResponse().errorCode(call.code(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)));
     }
