@@ -47,7 +47,8 @@ final class IndexCheck {
         while (end > 0 && content[end - 1] == 0) {
             end--;
         }
-        return Unpooled.wrappedBuffer(content, 0, Math.min(Math.ceilDiv(end, entrySize), content.length / entrySize) * entrySize);
+        return Unpooled.wrappedBuffer(
+                content, 0, Math.min(Math.ceilDiv(end, entrySize), content.length / entrySize) * entrySize);
     }
 
     /// @param batch whole if it is a control batch
@@ -62,7 +63,8 @@ final class IndexCheck {
             times.skipBytes(Integer.BYTES);
         }
         if (batch.isControl()) {
-            TransactionMarker.of(batch).ifPresent(marker -> end(batch.producerId(), batch.lastOffset(), marker.commits()));
+            TransactionMarker.of(batch)
+                    .ifPresent(marker -> end(batch.producerId(), batch.lastOffset(), marker.commits()));
         } else if (batch.isTransactional() && batch.recordCount() > 0) {
             open.putIfAbsent(batch.producerId(), batch.baseOffset());
         }

@@ -47,11 +47,15 @@ public final class LogScrubber {
         return new ScrubTask(
                 segment.batches().retain(),
                 new ScrubTask.Subject(segment, segment.size(), end, isActive, log.cuts()),
-                () -> new IndexCheck(segment.baseOffset(), content.apply(paths.getFirst()), content.apply(paths.getLast()), aborted));
+                () -> new IndexCheck(
+                        segment.baseOffset(),
+                        content.apply(paths.getFirst()),
+                        content.apply(paths.getLast()),
+                        aborted));
     }
 
-    /// Takes note of what a scrub found: damaged batches of a sealed segment are not served any more, and a wrong offset
-    /// index or time index is built anew. All else is reported to the disk.
+    /// Takes note of what a scrub found: damaged batches of a sealed segment are not served any more, and a wrong
+    /// offset index or time index is built anew. All else is reported to the disk.
     ///
     /// @return the damaged batches that were not known before
     public List<DamagedRange> scrubbed(ScrubTask task) {
@@ -61,7 +65,9 @@ public final class LogScrubber {
             return List.of();
         }
         if (task.damage().isEmpty()) {
-            task.indexes().ifPresent(indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
+            task.indexes()
+                    .ifPresent(
+                            indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
         } else if (subject.isActive()) {
             var first = task.damage().getFirst();
             log.disk()
@@ -76,15 +82,18 @@ public final class LogScrubber {
 
     private void judge(Segment segment, IndexCheck indexes, boolean hasGrown) {
         if (!indexes.findsOffsets(hasGrown)) {
-            log.disk().reportDamage(segment.batches().path(), "its offset index or time index does not fit it; both are built anew");
+            log.disk()
+                    .reportDamage(
+                            segment.batches().path(),
+                            "its offset index or time index does not fit it; both are built anew");
             segment.repairIndexes();
         }
         if (!indexes.findsAborts()) {
             log.disk()
                     .reportDamage(
                             segment.transactionIndex().file(),
-                            "it does not fit its segment, so consumers with read_committed may get aborted records or miss"
-                                    + " others. Take the partition from another replica");
+                            "it does not fit its segment, so consumers with read_committed may get aborted records or"
+                                    + " miss others. Take the partition from another replica");
         }
     }
 

@@ -57,9 +57,9 @@ public final class ScrubTask implements AutoCloseable {
     /// @return how many bytes were checked; 0 at the end
     public int step(int maxBytes) {
         var from = position;
- if (from == 0) {
- indexes = readIndexes();
- }
+        if (from == 0) {
+            indexes = readIndexes();
+        }
         try (var scanner = new BatchScanner(file.file(), position, size, BatchScanner.LONG_WALK)) {
             while (position - from < maxBytes) {
                 var step = scanner.advance();
@@ -74,11 +74,14 @@ public final class ScrubTask implements AutoCloseable {
                     break;
                 }
                 check(scanner);
-                position = scanner.nextPosition(); } } catch (CorruptBatchException e) {
+                position = scanner.nextPosition();
+            }
+        } catch (CorruptBatchException e) {
             damage.add(new DamagedRange(position, size, expectedOffset, String.valueOf(e.getMessage())));
             position = size;
         }
-        return position - from; }
+        return position - from;
+    }
 
     private @Nullable IndexCheck readIndexes() {
         try {
@@ -144,14 +147,14 @@ public final class ScrubTask implements AutoCloseable {
     }
 
     Subject subject() {
- return subject;
- }
+        return subject;
+    }
 
- Optional<IndexCheck> indexes() {
- return Optional.ofNullable(indexes);
- }
+    Optional<IndexCheck> indexes() {
+        return Optional.ofNullable(indexes);
+    }
 
- SegmentFile file() {
+    SegmentFile file() {
         return file;
     }
 

@@ -26,7 +26,7 @@ final class SegmentedLog {
     private final LeaderEpochs epochs;
     private final Durability durability;
     private final TailBatches tail = new TailBatches();
- private long cuts;
+    private long cuts;
     private LogConfig config;
     private long startOffset;
     private long nextOffset;
@@ -112,12 +112,12 @@ final class SegmentedLog {
     }
 
     /// Rises whenever the end of the log is cut off.
- long cuts() {
- return cuts;
- }
+    long cuts() {
+        return cuts;
+    }
 
- private void endAt(long offset) {
- cuts++;
+    private void endAt(long offset) {
+        cuts++;
         nextOffset = offset;
         startOffset = Math.min(startOffset, offset);
         epochs.truncateFromEnd(offset);

@@ -24,7 +24,7 @@ class ArchitectureTest {
     private static final String LOG = "io.highwater.broker.log..";
     private static final String CORE = "io.highwater.broker.core..";
     private static final String BUDGETS = "io.highwater.broker.core.limit..";
- private static final String SERVER = "io.highwater.broker.server..";
+    private static final String SERVER = "io.highwater.broker.server..";
     private static final String NET = "io.highwater.broker.server.net..";
     private static final String API = "io.highwater.broker.server.api..";
     private static final String RUNTIME = "io.highwater.broker.server.runtime..";
@@ -84,8 +84,10 @@ class ArchitectureTest {
             .belongToAnyOf(Thread.class, java.security.SecureRandom.class, java.time.Clock.class);
 
     @ArchTest
-    static final ArchRule PARTS_OF_CORE_DO_NOT_KNOW_EACH_OTHER =
-            slices().matching("io.highwater.broker.core.(*)..").should().notDependOnEachOther().ignoreDependency(alwaysTrue(), resideInAPackage(BUDGETS));
+    static final ArchRule PARTS_OF_CORE_DO_NOT_KNOW_EACH_OTHER = slices().matching("io.highwater.broker.core.(*)..")
+            .should()
+            .notDependOnEachOther()
+            .ignoreDependency(alwaysTrue(), resideInAPackage(BUDGETS));
 
     @ArchTest
     static final ArchRule RUNTIME_KNOWS_NO_SOCKETS_AND_NO_HANDLERS = noClasses()
@@ -273,8 +275,11 @@ class ArchitectureTest {
             .should()
             .haveSimpleNameEndingWith("Exception");
 
-    /// At no level: every package is a slice of its own. [Main] keeps its released name, and only calls the command line.
+    /// At no level: every package is a slice of its own. [Main] keeps its released name, and only calls the command
+    /// line.
     @ArchTest
-    static final ArchRule NO_CYCLES =
-            slices().matching("io.highwater.broker.(**)").should().beFreeOfCycles().ignoreDependency(equivalentTo(Main.class), alwaysTrue());
+    static final ArchRule NO_CYCLES = slices().matching("io.highwater.broker.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(equivalentTo(Main.class), alwaysTrue());
 }

@@ -48,16 +48,21 @@ class DamagedFilesIT {
         try (var broker = new RunningBroker(directory, SETTINGS, disk);
                 var admin = broker.admin();
                 var producer = broker.producer(Map.of("transactional.id", "writer", "linger.ms", 0))) {
-            admin.createTopics(List.of(new NewTopic(LEDGER.topic(), 1, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic(LEDGER.topic(), 1, (short) 1)))
+                    .all()
+                    .get();
             producer.initTransactions();
             for (boolean commits : List.of(false, true)) {
                 producer.beginTransaction();
                 for (int number = 0; number < RECORDS; number++) {
-                    producer.send(new ProducerRecord<>(LEDGER.topic(), commits + " " + number)).get();
+                    producer.send(new ProducerRecord<>(LEDGER.topic(), commits + " " + number))
+                            .get();
                 }
                 (commits ? (Runnable) producer::commitTransaction : (Runnable) producer::abortTransaction).run();
             }
-            admin.deleteRecords(Map.of(LEDGER, RecordsToDelete.beforeOffset(1))).all().get();
+            admin.deleteRecords(Map.of(LEDGER, RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
         }
         assertThat(reported).isEmpty();
     }
@@ -70,7 +75,6 @@ class DamagedFilesIT {
                 "log-start-offset-checkpoint",
                 "replication-offset-checkpoint",
                 ".highwater-closed-logs",
-                "ledger-0/partition.metadata",
                 "ledger-0/leader-epoch-checkpoint",
                 "__cluster_metadata-0/quorum-state")) {
             flipped.add(flip(name, 13));
@@ -82,7 +86,9 @@ class DamagedFilesIT {
                 var consumer = broker.consumer(Map.of("isolation.level", "read_committed"))) {
             consumer.assign(List.of(LEDGER));
 
-            assertThat(RunningBroker.poll(consumer, RECORDS)).hasSize(RECORDS).allMatch(record -> record.value().startsWith("true"));
+            assertThat(RunningBroker.poll(consumer, RECORDS))
+                    .hasSize(RECORDS)
+                    .allMatch(record -> record.value().startsWith("true"));
             assertThat(consumer.beginningOffsets(List.of(LEDGER))).containsEntry(LEDGER, 1L);
             await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
         }

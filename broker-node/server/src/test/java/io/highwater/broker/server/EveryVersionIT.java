@@ -28,7 +28,7 @@ class EveryVersionIT {
     private static final String MESSAGES = "io.highwater.broker.protocol.message.";
     private static final String TOPIC = "versions";
     private static final short FIRST_PRODUCE_VERSION = 3;
- private static final short FIRST_FETCH_BY_ID = 13;
+    private static final short FIRST_FETCH_BY_ID = 13;
 
     @TempDir
     Path directory;
@@ -45,14 +45,17 @@ class EveryVersionIT {
         }
     }
 
-    private static void askEverything(RawClient client, boolean isBroker) throws IOException, ReflectiveOperationException {
+    private static void askEverything(RawClient client, boolean isBroker)
+            throws IOException, ReflectiveOperationException {
         client.send(ApiKey.API_VERSIONS, (short) 0, 1, new ApiVersionsRequest());
         var announced = ApiVersionsResponse.read(client.receive(1, (short) 0), (short) 0);
         for (ApiVersionsResponse.ApiVersion api : announced.apiKeys()) {
             ApiKey key = ApiKey.of(api.apiKey()).orElseThrow();
             // The controller's log is named by its id, which older fetches cannot do.
             boolean isOfQuorum = key == ApiKey.FETCH && !isBroker;
-            for (short version = isOfQuorum ? FIRST_FETCH_BY_ID : lowest(key, api); version <= api.maxVersion(); version++) {
+            for (short version = isOfQuorum ? FIRST_FETCH_BY_ID : lowest(key, api);
+                    version <= api.maxVersion();
+                    version++) {
                 ask(client, key, version, isOfQuorum ? fetchOfQuorum() : request(key, version));
             }
         }

@@ -41,7 +41,12 @@ class FirstBatchIT {
         int controllerPort = RunningCluster.freePorts(1).getFirst();
         try (var gate = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> forward(gate, controllerPort));
-            try (var _ = start(directory, 1, "controller", "CONTROLLER://127.0.0.1:" + controllerPort, gate.getLocalPort());
+            try (var _ = start(
+                            directory,
+                            1,
+                            "controller",
+                            "CONTROLLER://127.0.0.1:" + controllerPort,
+                            gate.getLocalPort());
                     var broker = start(directory, 2, "broker", "PLAINTEXT://127.0.0.1:0", gate.getLocalPort());
                     var operator = new RawClient(controllerPort);
                     var producer = new RawClient(broker.listeners().getFirst().port())) {
@@ -49,12 +54,16 @@ class FirstBatchIT {
                 cable.lock();
                 try {
                     topicId = create(operator);
-                    assertThat(produce(producer, version, topicId, 0).isRetriable()).isTrue();
+                    assertThat(produce(producer, version, topicId, 0).isRetriable())
+                            .isTrue();
                 } finally {
                     cable.unlock();
                 }
 
-                assertThat(await().until(() -> produce(producer, version, topicId, 1), error -> !error.isRetriable() || error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER))
+                assertThat(await().until(
+                                        () -> produce(producer, version, topicId, 1),
+                                        error -> !error.isRetriable()
+                                                || error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER))
                         .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
                 await().until(() -> produce(producer, version, topicId, 0) == ErrorCode.NONE);
                 assertThat(produce(producer, version, topicId, 1)).isEqualTo(ErrorCode.NONE);
@@ -64,20 +73,34 @@ class FirstBatchIT {
 
     private static Broker start(Path directory, int id, String role, String listeners, int quorumPort) {
         return Broker.start(BrokerConfig.of(Map.of(
-                "node.id", Integer.toString(id),
-                "process.roles", role,
-                "listeners", listeners,
-                "controller.listener.names", "CONTROLLER",
-                "controller.quorum.voters", "1@127.0.0.1:" + quorumPort,
-                "broker.session.timeout.ms", "60000",
-                "log.dirs", directory.resolve(role).toString(),
-                "highwater.http.port", "-1")));
+                "node.id",
+                Integer.toString(id),
+                "process.roles",
+                role,
+                "listeners",
+                listeners,
+                "controller.listener.names",
+                "CONTROLLER",
+                "controller.quorum.voters",
+                "1@127.0.0.1:" + quorumPort,
+                "broker.session.timeout.ms",
+                "60000",
+                "log.dirs",
+                directory.resolve(role).toString(),
+                "highwater.http.port",
+                "-1")));
     }
 
     private static Uuid create(RawClient operator) throws IOException {
-        var topic = new CreateTopicsRequest.CreatableTopic().name("new").numPartitions(1).replicationFactor((short) 1);
+        var topic = new CreateTopicsRequest.CreatableTopic()
+                .name("new")
+                .numPartitions(1)
+                .replicationFactor((short) 1);
         operator.send(ApiKey.CREATE_TOPICS, (short) 7, 1, new CreateTopicsRequest().topics(List.of(topic)));
-        return CreateTopicsResponse.read(operator.receive(1, (short) 1), (short) 7).topics().getFirst().topicId();
+        return CreateTopicsResponse.read(operator.receive(1, (short) 1), (short) 7)
+                .topics()
+                .getFirst()
+                .topicId();
     }
 
     private static ErrorCode produce(RawClient producer, short version, Uuid topicId, int sequence) throws IOException {
@@ -89,9 +112,14 @@ class FirstBatchIT {
                 .name("new")
                 .topicId(topicId)
                 .partitionData(List.of(new ProduceRequest.PartitionProduceData().records(new BufferRecords(batch))));
-        producer.send(ApiKey.PRODUCE, version, 1, new ProduceRequest().acks((short) -1).timeoutMs(10_000).topicData(List.of(topic)));
+        producer.send(
+                ApiKey.PRODUCE,
+                version,
+                1,
+                new ProduceRequest().acks((short) -1).timeoutMs(10_000).topicData(List.of(topic)));
         var answer = ProduceResponse.read(producer.receive(1, (short) 1), version);
-        return ErrorCode.of(answer.responses().getFirst().partitionResponses().getFirst().errorCode());
+        return ErrorCode.of(
+                answer.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     private void forward(ServerSocket gate, int port) {
@@ -109,8 +137,11 @@ class FirstBatchIT {
 
     private void pump(Socket from, Socket to) {
         var bytes = new byte[16 * 1024];
-        try (from; to) {
-            for (int count = from.getInputStream().read(bytes); count > 0; count = from.getInputStream().read(bytes)) {
+        try (from;
+                to) {
+            for (int count = from.getInputStream().read(bytes);
+                    count > 0;
+                    count = from.getInputStream().read(bytes)) {
                 cable.lock();
                 cable.unlock();
                 to.getOutputStream().write(bytes, 0, count);

@@ -22,7 +22,18 @@ import org.apache.kafka.common.protocol.types.Type;
 final class HostileBytes {
     private static final long[] SMALL = {0, 0, 0, 1, 1, 2, 3, 4, -1, 10_000};
     private static final long[] EXTREME = {
-        -2, -1, 0, 1, Short.MAX_VALUE, 65_536, Integer.MAX_VALUE / 2, Integer.MAX_VALUE - 1, Integer.MAX_VALUE, Integer.MIN_VALUE, Long.MAX_VALUE, Long.MIN_VALUE
+        -2,
+        -1,
+        0,
+        1,
+        Short.MAX_VALUE,
+        65_536,
+        Integer.MAX_VALUE / 2,
+        Integer.MAX_VALUE - 1,
+        Integer.MAX_VALUE,
+        Integer.MIN_VALUE,
+        Long.MAX_VALUE,
+        Long.MIN_VALUE
     };
 
     /// What real requests have in fields of these names, so that the others get past the first checks.
@@ -96,7 +107,9 @@ final class HostileBytes {
             case "INT16", "UINT16" -> out.writeShort((int) number(field));
             case "INT32", "UINT32" -> out.writeInt((int) number(field));
             case "INT64" -> out.writeLong(number(field));
-            case "FLOAT64" -> out.writeDouble(shape == Shape.EXTREME_NUMBERS && random.nextBoolean() ? Double.NaN : (double) number(field));
+            case "FLOAT64" ->
+                out.writeDouble(
+                        shape == Shape.EXTREME_NUMBERS && random.nextBoolean() ? Double.NaN : (double) number(field));
             case "UUID" -> id();
             case "STRING" -> text(field, isCompact, type.isNullable());
             case "BYTES", "RECORDS" -> bytes(isCompact);

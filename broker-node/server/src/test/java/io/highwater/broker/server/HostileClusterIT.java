@@ -32,9 +32,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
-import org.assertj.core.api.Assertions;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A controller and a broker with heaps of 128 MB get every API in every [HostileBytes.Shape]: on both kinds of
 /// listeners, before and after a login, with and without rights.
 ///
-/// `-Dhostile.rounds=N` goes through them N times, each with other callers and contents; `-Dhostile.seed=N` sends others.
+/// `-Dhostile.rounds=N` goes through them N times, each with other callers and contents; `-Dhostile.seed=N` sends
+/// others.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HostileClusterIT {
     private static final int ROUNDS = Integer.getInteger("hostile.rounds", 1);
@@ -59,7 +60,8 @@ class HostileClusterIT {
     private static final List<String> CALLERS = List.of("admin", "guest", "admin", STRANGER, "admin");
 
     /// They wait for other clients or get no answer.
-    private static final Set<ApiKeys> WAITING = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
+    private static final Set<ApiKeys> WAITING =
+            EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
 
     /// For classes, and for the topics that the run creates.
     private static final long MARGIN_BYTES = 12 * 1024 * 1024;
@@ -75,16 +77,26 @@ class HostileClusterIT {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        controller = new NodeProcess(directory.resolve("controller"), settings(41, "controller", "CONTROLLER://127.0.0.1:" + controllerPort));
+        controller = new NodeProcess(
+                directory.resolve("controller"),
+                settings(41, "controller", "CONTROLLER://127.0.0.1:" + controllerPort));
         broker = new NodeProcess(
                 directory.resolve("broker"),
-                settings(42, "broker", "CLIENT://127.0.0.1:%s,INNER://127.0.0.1:%s".formatted(clientPort, ports.get(2))));
+                settings(
+                        42,
+                        "broker",
+                        "CLIENT://127.0.0.1:%s,INNER://127.0.0.1:%s".formatted(clientPort, ports.get(2))));
         Map<String, Object> client = Map.of(
-                "bootstrap.servers", "127.0.0.1:" + clientPort,
-                "security.protocol", "SASL_PLAINTEXT",
-                "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", PLAIN,
-                "linger.ms", 0);
+                "bootstrap.servers",
+                "127.0.0.1:" + clientPort,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN,
+                "linger.ms",
+                0);
         admin = Admin.create(client);
         bystander = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
         create("untouched", 1);
@@ -98,7 +110,8 @@ class HostileClusterIT {
                 "listeners", listeners,
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "41@127.0.0.1:" + controllerPort,
-                "listener.security.protocol.map", "CLIENT:SASL_PLAINTEXT,INNER:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+                "listener.security.protocol.map",
+                        "CLIENT:SASL_PLAINTEXT,INNER:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:admin",
                 "offsets.topic.num.partitions", "2",
@@ -113,7 +126,8 @@ class HostileClusterIT {
                 "transaction.state.log.min.isr", "1",
                 "broker.session.timeout.ms", "30000",
                 "highwater.shards", "2"));
-        List.of("client", "inner", "controller").forEach(name -> settings.put("listener.name.%s.plain.sasl.jaas.config".formatted(name), PLAIN));
+        List.of("client", "inner", "controller")
+                .forEach(name -> settings.put("listener.name.%s.plain.sasl.jaas.config".formatted(name), PLAIN));
         if (role.equals("broker")) {
             settings.put("inter.broker.listener.name", "INNER");
         }
@@ -138,7 +152,11 @@ class HostileClusterIT {
             for (ApiKeys api : served()) {
                 for (HostileBytes.Shape shape : HostileBytes.Shape.values()) {
                     short version = (short) random.nextInt(api.oldestVersion(), api.latestVersion(false) + 1);
-                    ask(api, HostileBytes.frame(api, version, shape, topicIds, random), CALLERS.get(turn++ % CALLERS.size()), "%s of %s %s".formatted(shape, api, version));
+                    ask(
+                            api,
+                            HostileBytes.frame(api, version, shape, topicIds, random),
+                            CALLERS.get(turn++ % CALLERS.size()),
+                            "%s of %s %s".formatted(shape, api, version));
                 }
                 othersNoticeNothing(api);
             }
@@ -160,7 +178,8 @@ class HostileClusterIT {
     void manyConnectionsThatHoldMemoryLoseItAndOthersNoticeNothing() throws Exception {
         create("quiet", 200);
         var topic = new FetchRequest.FetchTopic().topic("quiet");
-        IntStream.range(0, 200).forEach(index -> topic.partitions().add(new FetchRequest.FetchPartition().partition(index)));
+        IntStream.range(0, 200)
+                .forEach(index -> topic.partitions().add(new FetchRequest.FetchPartition().partition(index)));
         var parks = new FetchRequest().maxWaitMs(5_000).minBytes(1).topics(List.of(topic));
         var hostile = new ArrayList<RawClient>();
         for (int number = 0; number < 40; number++) {
@@ -171,12 +190,17 @@ class HostileClusterIT {
         }
         for (int number = 0; number < 1_100; number++) {
             hostile.add(connect(clientPort, STRANGER));
-            send(hostile.getLast(), Unpooled.buffer().writeInt(number % 2 == 0 ? 60_000 : 500_000).writeZero(59_000));
+            send(
+                    hostile.getLast(),
+                    Unpooled.buffer()
+                            .writeInt(number % 2 == 0 ? 60_000 : 500_000)
+                            .writeZero(59_000));
         }
 
         othersNoticeNothing(ApiKeys.FETCH);
         connect(clientPort, "guest").close();
-        assertThat(broker.metric("highwater_limit_refusals_total{limit=\"login_memory\"")).isPositive();
+        assertThat(broker.metric("highwater_limit_refusals_total{limit=\"login_memory\""))
+                .isPositive();
         for (RawClient client : hostile) {
             client.close();
         }
@@ -185,7 +209,10 @@ class HostileClusterIT {
 
     private Uuid create(String topic, int partitions) throws Exception {
         var wanted = List.of(new NewTopic(topic, partitions, (short) 1));
-        return await().atMost(PATIENCE).failFast("a node has ended", () -> !controller.isAlive() || !broker.isAlive()).ignoreExceptions().until(() -> admin.createTopics(wanted).topicId(topic).get(), Objects::nonNull);
+        return await().atMost(PATIENCE)
+                .failFast("a node has ended", () -> !controller.isAlive() || !broker.isAlive())
+                .ignoreExceptions()
+                .until(() -> admin.createTopics(wanted).topicId(topic).get(), Objects::nonNull);
     }
 
     private List<ApiKeys> served() throws IOException {
@@ -209,7 +236,9 @@ class HostileClusterIT {
                 send(client, frame.duplicate());
                 client.input.skipNBytes(client.input.readInt());
             } catch (SocketTimeoutException _) {
-                assertThat(WAITING).as("%s by '%s' waits; hostile.seed=%s", what, user, SEED).contains(api);
+                assertThat(WAITING)
+                        .as("%s by '%s' waits; hostile.seed=%s", what, user, SEED)
+                        .contains(api);
             } catch (EOFException | SocketException _) {
                 nodesRun("%s by '%s'".formatted(what, user));
             }
@@ -219,7 +248,11 @@ class HostileClusterIT {
     private void nodesRun(String after) throws IOException {
         for (NodeProcess node : List.of(controller, broker)) {
             if (!node.isAlive()) {
-                Assertions.fail("a node has ended after %s; hostile.seed=%s; %s", after, SEED, node.logged("").reversed().stream().limit(5).toList());
+                Assertions.fail(
+                        "a node has ended after %s; hostile.seed=%s; %s",
+                        after,
+                        SEED,
+                        node.logged("").reversed().stream().limit(5).toList());
             }
         }
     }
@@ -237,8 +270,15 @@ class HostileClusterIT {
         if (!user.equals(STRANGER)) {
             client.send(ApiKey.SASL_HANDSHAKE, (short) 1, 1, new SaslHandshakeRequest().mechanism("PLAIN"));
             client.receive(1, (short) 0);
-            client.send(ApiKey.SASL_AUTHENTICATE, (short) 0, 2, new SaslAuthenticateRequest().authBytes("\0%s\0%1$s".formatted(user).getBytes(UTF_8)));
-            assertThat(client.receive(2, (short) 0).readShort()).as("the error of the login").isZero();
+            client.send(
+                    ApiKey.SASL_AUTHENTICATE,
+                    (short) 0,
+                    2,
+                    new SaslAuthenticateRequest()
+                            .authBytes("\0%s\0%1$s".formatted(user).getBytes(UTF_8)));
+            assertThat(client.receive(2, (short) 0).readShort())
+                    .as("the error of the login")
+                    .isZero();
         }
         return client;
     }

@@ -57,13 +57,17 @@ final class NodeProcess implements AutoCloseable {
     /// The lines of its log that have this text.
     List<String> logged(String text) throws IOException {
         try (var lines = Files.lines(log)) {
-            return lines.filter(line -> line.contains(text)).map(line -> "%.400s".formatted(line)).toList();
+            return lines.filter(line -> line.contains(text))
+                    .map(line -> "%.400s".formatted(line))
+                    .toList();
         }
     }
 
     /// The sum of the series that begin so.
     double metric(String beginning) throws IOException {
-        try (var page = URI.create("http://127.0.0.1:%s/metrics".formatted(httpPort)).toURL().openStream()) {
+        try (var page = URI.create("http://127.0.0.1:%s/metrics".formatted(httpPort))
+                .toURL()
+                .openStream()) {
             return new String(page.readAllBytes(), UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(beginning))
@@ -74,7 +78,9 @@ final class NodeProcess implements AutoCloseable {
 
     /// What is on its heap after a collection, in bytes.
     long liveBytes() throws IOException {
-        var jcmd = new ProcessBuilder(TOOLS.resolve("jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram").start();
+        var jcmd = new ProcessBuilder(
+                        TOOLS.resolve("jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram")
+                .start();
         String total = new String(jcmd.getInputStream().readAllBytes(), UTF_8).strip();
         return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
     }

@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Brokers with a controller of their own, without logins: each kind of listener serves what is its own, and the brokers'
-/// settings count where Apache Kafka's do.
+/// Brokers with a controller of their own, without logins: each kind of listener serves what is its own, and the
+/// brokers' settings count where Apache Kafka's do.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OwnControllerIT {
     private static final int CONTROLLER = RunningCluster.CONTROLLER;
@@ -57,9 +57,14 @@ class OwnControllerIT {
                 directory,
                 2,
                 Map.of(
-                        "num.partitions", "4", "offsets.topic.replication.factor", "2",
-                        "default.replication.factor", "2",
-                        "producer.id.expiration.check.interval.ms", "100"));
+                        "num.partitions",
+                        "4",
+                        "offsets.topic.replication.factor",
+                        "2",
+                        "default.replication.factor",
+                        "2",
+                        "producer.id.expiration.check.interval.ms",
+                        "100"));
         admin = cluster.admin(1);
     }
 
@@ -72,17 +77,22 @@ class OwnControllerIT {
     @Test
     void eachListenerClosesTheConnectionForTheApisOfTheOther() {
         assertThatThrownBy(() -> ask(1, ApiKey.VOTE, 0, vote(1, 7))).isInstanceOf(EOFException.class);
-        assertThatThrownBy(() -> ask(1, ApiKey.ENVELOPE, 0, new EnvelopeRequest())).isInstanceOf(EOFException.class);
-        assertThatThrownBy(() -> ask(CONTROLLER, ApiKey.METADATA, 9, new MetadataRequest())).isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> ask(1, ApiKey.ENVELOPE, 0, new EnvelopeRequest()))
+                .isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> ask(CONTROLLER, ApiKey.METADATA, 9, new MetadataRequest()))
+                .isInstanceOf(EOFException.class);
     }
 
     @Test
     void anEnvelopeHoldsOnlyWhatMayBeForwarded() throws IOException {
-        byte[] vote = ByteBufUtil.getBytes(RawClient.frame(ApiKey.VOTE, (short) 0, 1, vote(1, 7)).skipBytes(Integer.BYTES));
+        byte[] vote = ByteBufUtil.getBytes(
+                RawClient.frame(ApiKey.VOTE, (short) 0, 1, vote(1, 7)).skipBytes(Integer.BYTES));
 
         for (byte[] content : List.of(vote, new byte[3], new byte[] {0, 19, 0, 7, 0, 0, 0, 1})) {
             var answer = await().until(
-                            () -> EnvelopeResponse.read(ask(CONTROLLER, ApiKey.ENVELOPE, 0, new EnvelopeRequest().requestData(content)), (short) 0),
+                            () -> EnvelopeResponse.read(
+                                    ask(CONTROLLER, ApiKey.ENVELOPE, 0, new EnvelopeRequest().requestData(content)),
+                                    (short) 0),
                             response -> response.errorCode() != ErrorCode.NOT_CONTROLLER.code());
             assertThat(ErrorCode.of(answer.errorCode())).isEqualTo(ErrorCode.INVALID_REQUEST);
         }
@@ -91,34 +101,51 @@ class OwnControllerIT {
     @Test
     void noEpochOrLeaderThatARequestNamesEndsTheElections() throws Exception {
         int epoch = (int) admin.describeMetadataQuorum().quorumInfo().get().leaderEpoch();
-        for (int[] claim : new int[][] {{Integer.MAX_VALUE, 7}, {epoch, 7}, {epoch + 1, CONTROLLER}, {epoch + 1, -1}, {Integer.MAX_VALUE / 2, 7}}) {
-            ask(CONTROLLER, ApiKey.BEGIN_QUORUM_EPOCH, 0, new BeginQuorumEpochRequest()
-                    .topics(List.of(new BeginQuorumEpochRequest.TopicData()
-                            .partitions(List.of(new BeginQuorumEpochRequest.PartitionData().leaderEpoch(claim[0]).leaderId(claim[1]))))));
+        for (int[] claim : new int[][] {
+            {Integer.MAX_VALUE, 7}, {epoch, 7}, {epoch + 1, CONTROLLER}, {epoch + 1, -1}, {Integer.MAX_VALUE / 2, 7}
+        }) {
+            ask(
+                    CONTROLLER,
+                    ApiKey.BEGIN_QUORUM_EPOCH,
+                    0,
+                    new BeginQuorumEpochRequest()
+                            .topics(List.of(new BeginQuorumEpochRequest.TopicData()
+                                    .partitions(List.of(new BeginQuorumEpochRequest.PartitionData()
+                                            .leaderEpoch(claim[0])
+                                            .leaderId(claim[1]))))));
             ask(CONTROLLER, ApiKey.VOTE, 0, vote(Integer.MAX_VALUE, CONTROLLER));
         }
 
-        admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 1))).all().get();
+        admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 1)))
+                .all()
+                .get();
 
-        assertThat(admin.describeMetadataQuorum().quorumInfo().get().leaderEpoch()).isEqualTo(Integer.MAX_VALUE / 2 + 1);
+        assertThat(admin.describeMetadataQuorum().quorumInfo().get().leaderEpoch())
+                .isEqualTo(Integer.MAX_VALUE / 2 + 1);
     }
 
     @Test
-    void aTopicOnDemandHasTheSizeThatItsBrokerSaysAndItsProducerIsTheSameOnEveryReplicaUntilItExpires() throws Exception {
+    void aTopicOnDemandHasTheSizeThatItsBrokerSaysAndItsProducerIsTheSameOnEveryReplicaUntilItExpires()
+            throws Exception {
         var partition = new TopicPartition("on-demand", 0);
         try (var producer = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()), new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(partition.topic(), 0, 1_234L, "key", "value")).get();
-            assertThat(producer.partitionsFor(partition.topic())).hasSize(4).allMatch(one -> one.replicas().length == 2);
+                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>(partition.topic(), 0, 1_234L, "key", "value"))
+                    .get();
+            assertThat(producer.partitionsFor(partition.topic()))
+                    .hasSize(4)
+                    .allMatch(one -> one.replicas().length == 2);
         }
-        IntFunction<Callable<List<Long>>> timestampsOn = broker -> () ->
-                admin.describeProducers(List.of(partition), new DescribeProducersOptions().brokerId(broker))
-                        .partitionResult(partition)
-                        .get()
-                        .activeProducers()
-                        .stream()
-                        .map(producer -> producer.lastTimestamp())
-                        .toList();
+        IntFunction<Callable<List<Long>>> timestampsOn = broker -> () -> admin
+                .describeProducers(List.of(partition), new DescribeProducersOptions().brokerId(broker))
+                .partitionResult(partition)
+                .get()
+                .activeProducers()
+                .stream()
+                .map(producer -> producer.lastTimestamp())
+                .toList();
         await().until(timestampsOn.apply(1), List.of(1_234L)::equals);
         await().until(timestampsOn.apply(2), List.of(1_234L)::equals);
 
@@ -135,35 +162,53 @@ class OwnControllerIT {
         try (var direct = Admin.create(Map.of("bootstrap.controllers", "127.0.0.1:" + cluster.port(CONTROLLER)))) {
             set(direct, controller, "max.connections", "900");
 
-            await().until(() -> direct.describeConfigs(List.of(controller)).all().get().get(controller).get("max.connections").value().equals("900"));
+            await().until(() -> direct.describeConfigs(List.of(controller))
+                    .all()
+                    .get()
+                    .get(controller)
+                    .get("max.connections")
+                    .value()
+                    .equals("900"));
         }
     }
 
     @Test
     void scriptsFindTheSentencesOfApacheKafka() throws IOException {
-        assertThatThrownBy(() -> admin.describeClassicGroups(List.of("unknown")).all().get()).hasMessageContaining("Group unknown not found.");
-        assertThat(DescribeClusterResponse.read(ask(CONTROLLER, ApiKey.DESCRIBE_CLUSTER, 1, new DescribeClusterRequest()), (short) 1).errorMessage())
-                .isEqualTo("The request was sent to an endpoint of type CONTROLLER, but we wanted an endpoint of type BROKER");
+        assertThatThrownBy(() ->
+                        admin.describeConsumerGroups(List.of("unknown")).all().get())
+                .hasMessageContaining("Group unknown not found.");
+        assertThat(DescribeClusterResponse.read(
+                                ask(CONTROLLER, ApiKey.DESCRIBE_CLUSTER, 1, new DescribeClusterRequest()), (short) 1)
+                        .errorMessage())
+                .isEqualTo("The request was sent to an endpoint of type CONTROLLER, but we wanted an endpoint of type"
+                        + " BROKER");
     }
 
     @Test
     void aConsumerOfTheNewProtocolIsToldWhyItGetsNothing() {
-        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "new", "group.protocol", "consumer");
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", cluster.bootstrapServers(), "group.id", "new", "group.protocol", "consumer");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("any"));
 
-            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(60))).hasMessageContaining("group.protocol=classic");
+            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(60)))
+                    .hasMessageContaining("group.protocol=classic");
         }
     }
 
     private static void set(Admin by, ConfigResource resource, String key, String value) throws Exception {
-        by.incrementalAlterConfigs(Map.of(resource, List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
+        by.incrementalAlterConfigs(Map.of(
+                        resource, List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
     }
 
     private static VoteRequest vote(int epoch, int candidate) {
         return new VoteRequest()
                 .topics(List.of(new VoteRequest.TopicData()
-                        .partitions(List.of(new VoteRequest.PartitionData().replicaEpoch(epoch).replicaId(candidate)))));
+                        .partitions(List.of(new VoteRequest.PartitionData()
+                                .replicaEpoch(epoch)
+                                .replicaId(candidate)))));
     }
 
     private MessageReader ask(int node, ApiKey api, int version, Message request) throws IOException {

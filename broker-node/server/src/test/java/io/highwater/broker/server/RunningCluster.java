@@ -27,7 +27,7 @@ final class RunningCluster implements AutoCloseable {
     private final Path directory;
     private final Map<String, String> overrides;
     private final Disk disk;
- private final boolean hasOwnController;
+    private final boolean hasOwnController;
     private final Map<Integer, Integer> ports = new TreeMap<>();
     private final Map<Integer, Broker> brokers = new TreeMap<>();
 
@@ -46,15 +46,16 @@ final class RunningCluster implements AutoCloseable {
         return new RunningCluster(directory, brokers, overrides, new SystemDisk(), true);
     }
 
-    private RunningCluster(Path directory, int nodes, Map<String, String> overrides, Disk disk, boolean hasOwnController) {
+    private RunningCluster(
+            Path directory, int nodes, Map<String, String> overrides, Disk disk, boolean hasOwnController) {
         this.hasOwnController = hasOwnController;
         this.disk = disk;
         this.directory = directory;
         this.overrides = overrides;
         List<Integer> free = freePorts(nodes + 1);
- if (hasOwnController) {
- ports.put(CONTROLLER, free.getLast());
- }
+        if (hasOwnController) {
+            ports.put(CONTROLLER, free.getLast());
+        }
         IntStream.rangeClosed(1, nodes).forEach(id -> ports.put(id, free.get(id - 1)));
         start(List.copyOf(ports.keySet()));
     }
@@ -111,7 +112,8 @@ final class RunningCluster implements AutoCloseable {
     }
 
     String voters() {
-        return ports.entrySet().stream().filter(node -> !hasOwnController || node.getKey() == CONTROLLER)
+        return ports.entrySet().stream()
+                .filter(node -> !hasOwnController || node.getKey() == CONTROLLER)
                 .map(node -> "%s@127.0.0.1:%s".formatted(node.getKey(), node.getValue()))
                 .collect(Collectors.joining(","));
     }
@@ -151,7 +153,10 @@ final class RunningCluster implements AutoCloseable {
     }
 
     String bootstrapServers() {
-        return ports.keySet().stream().filter(id -> id != CONTROLLER).map(id -> "127.0.0.1:" + ports.get(id)).collect(Collectors.joining(","));
+        return ports.keySet().stream()
+                .filter(id -> id != CONTROLLER)
+                .map(id -> "127.0.0.1:" + ports.get(id))
+                .collect(Collectors.joining(","));
     }
 
     /// A client that knows one node only.
@@ -163,10 +168,10 @@ final class RunningCluster implements AutoCloseable {
     public void close() {
         // Together: the last ones alone would have no majority to say good-bye to.
         Broker controller = brokers.remove(CONTROLLER);
- brokers.values().parallelStream().forEach(Broker::close);
- if (controller != null) {
- controller.close();
- }
+        brokers.values().parallelStream().forEach(Broker::close);
+        if (controller != null) {
+            controller.close();
+        }
         brokers.clear();
     }
 }

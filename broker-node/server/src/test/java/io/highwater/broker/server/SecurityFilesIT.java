@@ -44,8 +44,10 @@ class SecurityFilesIT {
         stores = directory;
         var running = new ArrayList<Process>();
         for (var kind : KINDS.entrySet()) {
-            var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-            command.addAll(List.of("-genkeypair", "-alias", "key", "-dname", "CN=" + kind.getKey(), "-storepass", PASSWORD));
+            var command = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+            command.addAll(
+                    List.of("-genkeypair", "-alias", "key", "-dname", "CN=" + kind.getKey(), "-storepass", PASSWORD));
             command.addAll(List.of("-keystore", store(kind.getKey()), "-J-XX:TieredStopAtLevel=1"));
             command.addAll(List.of(kind.getValue().split(" ")));
             running.add(new ProcessBuilder(command).start());
@@ -62,29 +64,44 @@ class SecurityFilesIT {
         for (String kind : clients) {
             trusted.append(certificate(kind));
         }
-        try (var broker = new RunningBroker(directory, Map.of(
-                "listeners", "SSL://127.0.0.1:0",
-                "ssl.client.auth", "required",
-                // Line breaks as an environment variable often has them.
-                "ssl.keystore.key", key("node").replace("\n", "\\n"),
-                "ssl.keystore.certificate.chain", certificate("node"),
-                "ssl.truststore.certificates", trusted.toString()))) {
+        try (var broker = new RunningBroker(
+                directory,
+                Map.of(
+                        "listeners", "SSL://127.0.0.1:0",
+                        "ssl.client.auth", "required",
+                        // Line breaks as an environment variable often has them.
+                        "ssl.keystore.key", key("node").replace("\n", "\\n"),
+                        "ssl.keystore.certificate.chain", certificate("node"),
+                        "ssl.truststore.certificates", trusted.toString()))) {
             for (String kind : clients) {
                 try (var admin = Admin.create(Map.of(
-                        "bootstrap.servers", broker.broker().bootstrapServers(),
-                        "security.protocol", "SSL",
-                        "ssl.keystore.location", store(kind),
-                        "ssl.keystore.password", PASSWORD,
-                        "ssl.truststore.type", "PEM",
-                        "ssl.truststore.certificates", certificate("node")))) {
+                        "bootstrap.servers",
+                        broker.broker().bootstrapServers(),
+                        "security.protocol",
+                        "SSL",
+                        "ssl.keystore.location",
+                        store(kind),
+                        "ssl.keystore.password",
+                        PASSWORD,
+                        "ssl.truststore.type",
+                        "PEM",
+                        "ssl.truststore.certificates",
+                        certificate("node")))) {
                     assertThat(admin.describeCluster().nodes().get()).as(kind).hasSize(1);
                 }
             }
 
-            var page = URI.create("http://127.0.0.1:%s/metrics".formatted(broker.broker().httpPort().orElseThrow())).toURL();
-            long expiry = ((X509Certificate) open("node").getCertificate("key")).getNotAfter().toInstant().getEpochSecond();
+            var page = URI.create("http://127.0.0.1:%s/metrics"
+                            .formatted(broker.broker().httpPort().orElseThrow()))
+                    .toURL();
+            long expiry = ((X509Certificate) open("node").getCertificate("key"))
+                    .getNotAfter()
+                    .toInstant()
+                    .getEpochSecond();
             try (var metrics = page.openStream()) {
-                assertThat(new String(metrics.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith("highwater_certificate_expiry")))
+                assertThat(new String(metrics.readAllBytes(), UTF_8)
+                                .lines()
+                                .filter(line -> line.startsWith("highwater_certificate_expiry")))
                         .hasSize(4)
                         .anyMatch(line -> line.contains("CN=node") && line.endsWith(" " + expiry));
             }
@@ -110,7 +127,8 @@ class SecurityFilesIT {
         Configuration.setConfiguration(null);
         try {
             assertRefused(directory, settings, "is missing");
-            Files.writeString(file, "KafkaServer {\n PlainLoginModule required\n user_a=\"%s\"\n};\n".formatted(PASSWORD));
+            Files.writeString(
+                    file, "KafkaServer {\n PlainLoginModule required\n user_a=\"%s\"\n};\n".formatted(PASSWORD));
             assertRefused(directory, settings, "at line 4");
         } finally {
             System.clearProperty(JAAS_PROPERTY);
@@ -121,12 +139,16 @@ class SecurityFilesIT {
     @ParameterizedTest
     @ValueSource(strings = {"User:a,User:b", "User:a;b"})
     void superUsersThatAreNoneAreWarnedOf(String users) {
-        assertThat(BrokerConfig.of(Map.of("super.users", users)).warnings()).singleElement().asString().startsWith("super.users");
+        assertThat(BrokerConfig.of(Map.of("super.users", users)).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("super.users");
     }
 
     @Test
     void theSubjectOfACertificateAndAKeyOfBitnamisChartAreNoMistakes() {
-        assertThat(BrokerConfig.of(Map.of("super.users", "User:CN=a,O=b; User:c", "logs.dir", "/logs")).warnings())
+        assertThat(BrokerConfig.of(Map.of("super.users", "User:CN=a,O=b; User:c", "logs.dir", "/logs"))
+                        .warnings())
                 .containsExactly("logs.dir has no effect: this broker has no such setting");
     }
 
@@ -134,22 +156,41 @@ class SecurityFilesIT {
     void aUserOfAFolderThatApacheKafkaHasFormattedLogsIn(@TempDir Path directory) throws Exception {
         Path data = directory.resolve("data");
         Path settings = Files.writeString(directory.resolve("server.properties"), """
-                node.id=1
-                process.roles=broker,controller
-                listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
-                controller.listener.names=CONTROLLER
-                controller.quorum.voters=1@127.0.0.1:9093
-                log.dirs=%s
-                """.formatted(data));
-        String[] format = {"format", "-t", "9L6g3nShT-eMCtK--X86sw", "-c", settings.toString(), "--add-scram", "SCRAM-SHA-512=[name=admin,password=secret]"};
+            node.id=1
+            process.roles=broker,controller
+            listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
+            controller.listener.names=CONTROLLER
+            controller.quorum.voters=1@127.0.0.1:9093
+            log.dirs=%s
+            """.formatted(data));
+        String[] format = {
+            "format",
+            "-t",
+            "9L6g3nShT-eMCtK--X86sw",
+            "-c",
+            settings.toString(),
+            "--add-scram",
+            "SCRAM-SHA-512=[name=admin,password=secret]"
+        };
         assertThat(StorageTool.execute(format, System.out)).isZero();
 
-        try (var broker = new RunningBroker(data, Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "SCRAM-SHA-512"));
+        try (var broker = new RunningBroker(
+                        data,
+                        Map.of(
+                                "listeners",
+                                "SASL_PLAINTEXT://127.0.0.1:0",
+                                "sasl.enabled.mechanisms",
+                                "SCRAM-SHA-512"));
                 var admin = Admin.create(Map.of(
-                        "bootstrap.servers", broker.broker().bootstrapServers(),
-                        "security.protocol", "SASL_PLAINTEXT",
-                        "sasl.mechanism", "SCRAM-SHA-512",
-                        "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=admin password=secret;"))) {
+                        "bootstrap.servers",
+                        broker.broker().bootstrapServers(),
+                        "security.protocol",
+                        "SASL_PLAINTEXT",
+                        "sasl.mechanism",
+                        "SCRAM-SHA-512",
+                        "sasl.jaas.config",
+                        "org.apache.kafka.common.security.scram.ScramLoginModule required"
+                                + " username=admin password=secret;"))) {
             assertThat(admin.describeUserScramCredentials().users().get()).containsExactly("admin");
         }
     }
@@ -174,7 +215,8 @@ class SecurityFilesIT {
     }
 
     private String key(String kind) throws Exception {
-        return pem("PRIVATE KEY", open(kind).getKey("key", PASSWORD.toCharArray()).getEncoded());
+        return pem(
+                "PRIVATE KEY", open(kind).getKey("key", PASSWORD.toCharArray()).getEncoded());
     }
 
     private String certificate(String kind) throws Exception {

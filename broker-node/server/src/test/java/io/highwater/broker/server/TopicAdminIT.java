@@ -62,7 +62,9 @@ class TopicAdminIT {
         assertRefused(
                 InvalidReplicaAssignmentException.class, new NewTopic("elsewhere", Map.of(0, List.of(7))), "broker 7");
         assertRefused(
-                InvalidReplicaAssignmentException.class, new NewTopic("gappy", Map.of(1, List.of(1))), "consecutive 0-based");
+                InvalidReplicaAssignmentException.class,
+                new NewTopic("gappy", Map.of(1, List.of(1))),
+                "consecutive 0-based");
         assertRefused(
                 InvalidReplicaAssignmentException.class,
                 new NewTopic("doubled", Map.of(0, List.of(1, 1))),

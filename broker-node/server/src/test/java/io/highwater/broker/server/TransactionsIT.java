@@ -123,14 +123,19 @@ class TransactionsIT {
                             ApiKey.INIT_PRODUCER_ID,
                             (short) 1,
                             taken,
-                            new InitProducerIdRequest().transactionalId("once-" + taken).transactionTimeoutMs(1_000));
-                    error = InitProducerIdResponse.read(client.receive(taken, (short) 0), (short) 1).errorCode();
+                            new InitProducerIdRequest()
+                                    .transactionalId("once-" + taken)
+                                    .transactionTimeoutMs(1_000));
+                    error = InitProducerIdResponse.read(client.receive(taken, (short) 0), (short) 1)
+                            .errorCode();
                     assertThat(ErrorCode.of(error)).isIn(ErrorCode.NONE, ErrorCode.COORDINATOR_NOT_AVAILABLE);
                     assertThat(taken).isLessThan(10_000);
                 }
             }
 
-            assertThat(admin.listTransactions().all().get()).hasSizeGreaterThan(1_000).hasSize(taken + 1);
+            assertThat(admin.listTransactions().all().get())
+                    .hasSizeGreaterThan(1_000)
+                    .hasSize(taken + 1);
             assertThat(admin.listTransactions(
                                     new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING)))
                             .all()

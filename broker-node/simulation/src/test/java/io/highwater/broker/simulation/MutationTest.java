@@ -178,8 +178,8 @@ class MutationTest {
                 new Mutation(
                         "an answer to a follower lingers",
                         SERVER + "api/fetch/ReplicaSession.java",
-                        "alarm.ringBy(linger.untilMs());",
-                        ALARM,
+                        "lingers ? linger.untilMs() : nowMs,",
+                        "lingers ? linger.untilMs() / (nowMs - nowMs) : nowMs,",
                         6));
     }
 

@@ -13,7 +13,6 @@ final class Differences {
     /// Users, tokens, groups of later protocols.
     private static final List<String> NOT_SPOKEN = List.of(
             "UnregisterController",
-            
             "ConsumerGroupDescribe",
             "ShareGroupHeartbeat",
             "ShareGroupDescribe",

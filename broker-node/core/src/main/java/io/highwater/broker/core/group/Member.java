@@ -111,7 +111,7 @@ final class Member {
 
     /// About what it takes on the heap.
     long bytes() {
-        long characters = id.length() + clientId.length() + (instanceId == null ? 0 : instanceId.length());
+        long characters = (long) id.length() + clientId.length() + (instanceId == null ? 0 : instanceId.length());
         return BYTES
                 + 2 * characters
                 + (long) PROTOCOL_BYTES * protocols.size()

@@ -13,13 +13,15 @@ class TokenDecisionsTest {
     @Test
     void aUserWithAllItsTokensLeavesRoomForAnotherUntilTheyExpire() {
         var tokens = IntStream.range(0, 13_000)
-                .mapToObj(number -> MetadataRecord.of(of("User:greedy").tokenId("t" + number).expirationTimestamp(1_000)))
+                .mapToObj(number -> MetadataRecord.of(
+                        of("User:greedy").tokenId("t" + number).expirationTimestamp(1_000)))
                 .toList();
         var image = MetadataImage.EMPTY.apply(tokens);
 
         assertThat(decisions.create(image, of("User:greedy"), 0, 0).response()).isEmpty();
         assertThat(decisions.create(image, of("User:shop"), 0, 0).response()).isPresent();
-        assertThat(decisions.create(image, of("User:greedy"), 0, 1_001).response()).isPresent();
+        assertThat(decisions.create(image, of("User:greedy"), 0, 1_001).response())
+                .isPresent();
     }
 
     private static DelegationTokenRecord of(String user) {

@@ -15,7 +15,8 @@ class GroupMemoryTest {
 
     @BeforeEach
     void boundTheCoordinator() {
-        host.coordinator = new GroupCoordinator(GroupSettings.DEFAULTS.withInitialRebalanceDelayMs(0), memory, new Random(1));
+        host.coordinator =
+                new GroupCoordinator(GroupSettings.DEFAULTS.withInitialRebalanceDelayMs(0), memory, new Random(1));
     }
 
     @Test

@@ -48,6 +48,8 @@ class BudgetTest {
     }
 
     private long takeAll(String owner) {
-        return Stream.generate(() -> budget.tryTake(owner, 1)).takeWhile(isTaken -> isTaken).count();
+        return Stream.generate(() -> budget.tryTake(owner, 1))
+                .takeWhile(isTaken -> isTaken)
+                .count();
     }
 }

@@ -104,7 +104,8 @@ class MetersTest {
 
     @Test
     void aUserWithoutRoomGetsNoMeterUntilOthersAreForgotten() {
-        var meters = new Meters<Integer, SlidingRate>(() -> new SlidingRate(WINDOWS), new Budget(100_000, Usage.UNWATCHED));
+        var meters =
+                new Meters<Integer, SlidingRate>(() -> new SlidingRate(WINDOWS), new Budget(100_000, Usage.UNWATCHED));
         meters.of(1, "greedy", 32_000, 0).orElseThrow().record(1, 0);
 
         assertThat(meters.of(2, "greedy", 32_000, 0)).isEmpty();

@@ -83,7 +83,8 @@ class TransactionCoordinatorTest {
         }
         failOver();
 
-        assertThat(init("greedy", "one more " + "x".repeat(200)).error()).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(init("greedy", "one more " + "x".repeat(200)).error())
+                .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(init("shop", "shop-1").error()).isEqualTo(ErrorCode.NONE);
         assertThat(init("greedy", "greedy-0").error()).isEqualTo(ErrorCode.NONE);
         assertThat(add("id", fenced)).isEqualTo(ErrorCode.PRODUCER_FENCED);
@@ -93,7 +94,8 @@ class TransactionCoordinatorTest {
     /// One of 50 coordinators with a heap of 128 MB, and its part of the ids of a week.
     @Test
     void theIdsOfAFlinkJobWithACheckpointOfEightTasksEveryTenSecondsFit() {
-        coordinator = new TransactionCoordinator(new TransactionSettings(Long.MAX_VALUE / 2, 128 * 1024 * 1024 / 8 / 50));
+        coordinator =
+                new TransactionCoordinator(new TransactionSettings(Long.MAX_VALUE / 2, 128 * 1024 * 1024 / 8 / 50));
         var holders = new HashMap<String, ProducerIdAndEpoch>();
         for (var checkpoint = 0; checkpoint < 7 * 24 * 360; checkpoint++) {
             nowMs += 10_000;
@@ -103,7 +105,11 @@ class TransactionCoordinatorTest {
                 if (Math.floorMod(id.hashCode(), 50) == 0) {
                     var producer = init(id).producer();
                     assertThat(add(id, producer)).as(id).isEqualTo(ErrorCode.NONE);
-                    holders.put(id, coordinator.end(id, producer, true, version, context()).producer());
+                    holders.put(
+                            id,
+                            coordinator
+                                    .end(id, producer, true, version, context())
+                                    .producer());
                     writeMarkers();
                 }
             }
@@ -121,7 +127,9 @@ class TransactionCoordinatorTest {
         var parts = List.of("a", "ab", "ü", "😀", "😁", "-7", "x".repeat(3_000));
         var expected = new HashMap<String, Object>();
         for (var step = 0; step < 2_000; step++) {
-            var id = random.ints(random.nextInt(1, 5), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+            var id = random.ints(random.nextInt(1, 5), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining());
             init("user-" + random.nextInt(3), id);
             expected.put(id, coordinator.describe(id));
             nowMs += random.nextInt(3);

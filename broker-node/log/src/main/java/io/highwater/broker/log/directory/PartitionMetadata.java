@@ -1,10 +1,10 @@
 package io.highwater.broker.log.directory;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /// The file `partition.metadata` in a partition's directory: the id of its topic, so that a topic that was deleted
 /// and created anew under the same name is not mistaken for the old one.
@@ -15,9 +15,10 @@ final class PartitionMetadata {
 
     private PartitionMetadata() {}
 
-    /// Not forced: a torn file counts as none, and the partition is then opened for any topic id.
+    /// Not forced: a torn file counts as none, and the partition is then opened for any topic id. Nothing may
+    /// follow the id, not even a seal: a torn file could then hold a whole id that is wrong.
     static void write(Disk disk, Path directory, Uuid topicId) {
-        disk.write(directory.resolve(FILE_NAME), Seal.of("version: 0\n" + TOPIC_ID + topicId + "\n"));
+        disk.write(directory.resolve(FILE_NAME), ("version: 0\n" + TOPIC_ID + topicId).getBytes(UTF_8));
     }
 
     /// [Uuid#ZERO] when there is no such file, or none that can be understood.
@@ -26,9 +27,9 @@ final class PartitionMetadata {
         if (!disk.exists(file)) {
             return Uuid.ZERO;
         }
-        var text = Seal.read(disk, file);
-        var topicId = text.map(PartitionMetadata::decode).orElse(Uuid.ZERO);
-        if (topicId.equals(Uuid.ZERO) && !text.equals(Optional.of(""))) {
+        var text = new String(disk.readAll(file), UTF_8);
+        var topicId = decode(text);
+        if (topicId.equals(Uuid.ZERO) && !text.isEmpty()) {
             disk.reportDamage(file, "it names no topic; the folder is taken for the topic of its name");
         }
         return topicId;

@@ -151,7 +151,8 @@ final class Replay implements AutoCloseable {
         for (var lap : laps) {
             for (long position : lap.positions()) {
                 if (Lap.read(lap.file(), position, frame).isEmpty()) {
-                    throw new DirectoryFaultException("read", lap.file().path(), position, new IOException("a frame has changed"));
+                    throw new DirectoryFaultException(
+                            "read", lap.file().path(), position, new IOException("a frame has changed"));
                 }
                 for (var entry : frame.entries()) {
                     visitor.accept(entry, number++);

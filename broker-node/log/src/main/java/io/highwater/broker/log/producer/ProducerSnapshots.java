@@ -60,8 +60,9 @@ public final class ProducerSnapshots {
             if (producers.isPresent()) {
                 return new Restored(candidate, producers.get());
             }
-            disk.reportDamage(file(candidate), "it is not what was written; the producers are read from the log instead");
- delete(candidate);
+            disk.reportDamage(
+                    file(candidate), "it is not what was written; the producers are read from the log instead");
+            delete(candidate);
             candidate = offsets.floor(offset);
         }
         return new Restored(0, new ProducerStates());

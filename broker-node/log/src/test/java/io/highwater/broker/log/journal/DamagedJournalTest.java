@@ -42,7 +42,9 @@ class DamagedJournalTest {
                 journal[frame * Disk.BLOCK_BYTES + bit / 8] ^= (byte) (1 << (bit % 8));
 
                 assertThat(restore(journal).hasLosses()).isFalse();
-                assertThat(text(ORDERS) + text(PAYMENTS)).as("bit %s of frame %s", bit, frame).isEqualTo("abcP");
+                assertThat(text(ORDERS) + text(PAYMENTS))
+                        .as("bit %s of frame %s", bit, frame)
+                        .isEqualTo("abcP");
                 assertThat(findings).singleElement().asString().contains("repaired");
             }
         }
@@ -55,8 +57,12 @@ class DamagedJournalTest {
 
         assertThat(restore(journal).hasLosses()).isTrue();
         assertThat(text(ORDERS) + text(PAYMENTS)).isEqualTo("aP");
-        assertThat(findings).singleElement().asString().contains("acknowledged records are missing in [orders-0/0.log]");
-        assertThat(disk.readAll(DIRECTORY.resolve(".highwater_journal.0.damaged"))).isEqualTo(journal);
+        assertThat(findings)
+                .singleElement()
+                .asString()
+                .contains("acknowledged records are missing in [orders-0/0.log]");
+        assertThat(disk.readAll(DIRECTORY.resolve(".highwater_journal.0.damaged")))
+                .isEqualTo(journal);
     }
 
     @Test

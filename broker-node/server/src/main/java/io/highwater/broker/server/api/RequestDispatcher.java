@@ -123,8 +123,9 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             releaseFrame.run();
         }
         boolean answered = handler.expectsResponse(request);
- // Not asked later, so that a request that waits is not kept.
- boolean isOfFollower = request instanceof FetchRequest fetch && (fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0);
+        // Not asked later, so that a request that waits is not kept.
+        boolean isOfFollower = request instanceof FetchRequest fetch
+                && (fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0);
         var reply = new CompletableFuture<Reply>();
         CompletionStage<R> response = handler.handle(call, request);
         long workedNanos = connection.shard().nanoTime() - startNs;
@@ -151,7 +152,8 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
 
     private void count(ApiKey key, boolean isOfFollower, long tookNanos) {
         metrics.answered(key.apiName(), tookNanos);
-        if (key == ApiKey.FETCH) { metrics.fetchAnswered(isOfFollower, tookNanos);
+        if (key == ApiKey.FETCH) {
+            metrics.fetchAnswered(isOfFollower, tookNanos);
         }
     }
 

@@ -68,7 +68,9 @@ public final class ServiceGate implements Dispatcher.Releasing {
 
     private static boolean isFromANode(ByteBuf frame) {
         short key = frame.getShort(0);
-        return key == ApiKey.FETCH.id() ? frame.readableBytes() <= MAX_FETCH_BYTES && isFetchOfANode(frame) : BETWEEN_NODES.contains(key);
+        return key == ApiKey.FETCH.id()
+                ? frame.readableBytes() <= MAX_FETCH_BYTES && isFetchOfANode(frame)
+                : BETWEEN_NODES.contains(key);
     }
 
     /// Consumers fetch with the same request, and one that hears that it has no rights gives up.

@@ -34,11 +34,13 @@ class ConnectionTest {
 
     private EmbeddedChannel channel(Dispatcher dispatcher) {
         var client = new ClientConnection(1, shard, "PLAINTEXT", InetAddress.getLoopbackAddress());
- return new EmbeddedChannel(new Connection(client,
+        return new EmbeddedChannel(new Connection(
+                client,
                 dispatcher,
                 new ConnectionSettings(LARGE_BYTES, 10, -1),
                 new NetworkMetrics(new MetricRegistry()),
-                new FrameCutter(LARGE_BYTES, Unpooled.buffer().alloc()), new Holdings(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
+                new FrameCutter(LARGE_BYTES, Unpooled.buffer().alloc()),
+                new Holdings(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
                 () -> {}));
     }
 

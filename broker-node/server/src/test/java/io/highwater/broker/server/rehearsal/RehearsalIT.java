@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class RehearsalIT {
     @Test
     void theWholePlayGoesWell() throws InterruptedException {
-        assertThat(new CommandLine(System.out, System.err, Map.of()).run("--rehearse")).isZero();
+        assertThat(new CommandLine(System.out, System.err, Map.of()).run("--rehearse"))
+                .isZero();
     }
 }

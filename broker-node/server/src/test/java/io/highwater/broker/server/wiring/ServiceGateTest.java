@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.message.FetchRequest;
+import io.highwater.broker.server.RawClient;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.RefusedRequestException;
 import io.highwater.broker.server.api.Reply;
 import io.highwater.broker.server.runtime.shard.ManualShard;
-import io.highwater.broker.server.RawClient;
 import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;

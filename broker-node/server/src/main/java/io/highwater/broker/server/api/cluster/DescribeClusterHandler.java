@@ -91,8 +91,10 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
 
     /// With the id of the cluster: a new node learns it so, at any kind of listener.
     private CompletionStage<DescribeClusterResponse> refusal(Call call, ErrorCode error, String message) {
-        return CompletableFuture.completedFuture(
-                new DescribeClusterResponse().clusterId(clusterId).errorCode(call.code(error)).errorMessage(message));
+        return CompletableFuture.completedFuture(new DescribeClusterResponse()
+                .clusterId(clusterId)
+                .errorCode(call.code(error))
+                .errorMessage(message));
     }
 
     /// Tools that begin at a controller want to know the others.

@@ -38,7 +38,6 @@ final class FetchOperation implements FetchWaiter {
     /// A connection that is not read cannot tell that its client has gone. An answer finds it out.
     private static final int MAX_WAIT_MS = 30_000;
 
-
     /// Older consumers know nothing of reading from a follower (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
 
@@ -107,7 +106,8 @@ final class FetchOperation implements FetchWaiter {
         this.leaderOnly = call.version() < FIRST_FROM_FOLLOWERS;
         this.deadlineMs = Beat.deadlineMs(
                 call.shard().monotonicMs(),
-                Math.min(request.maxWaitMs(), MAX_WAIT_MS), call.connection().id());
+                Math.min(request.maxWaitMs(), MAX_WAIT_MS),
+                call.connection().id());
     }
 
     CompletionStage<FetchResponse> start() {

@@ -18,7 +18,7 @@ public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> other
         implements Handler<FetchRequest, FetchResponse> {
     private static final short FIRST_WITH_ENDPOINTS = 16;
 
- @Override
+    @Override
     public Api<FetchRequest, FetchResponse> api() {
         return others.api();
     }
@@ -29,7 +29,9 @@ public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> other
             return others.handle(call, request);
         }
         return call.rights().allow(CLUSTER_ACTION)
-                ? quorum.fetch(request).thenApply(answer -> call.version() >= FIRST_WITH_ENDPOINTS ? answer : answer.nodeEndpoints(List.of()))
+                ? quorum.fetch(request)
+                        .thenApply(answer ->
+                                call.version() >= FIRST_WITH_ENDPOINTS ? answer : answer.nodeEndpoints(List.of()))
                 : CompletableFuture.completedFuture(
                         new FetchResponse().errorCode(call.code(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)));
     }

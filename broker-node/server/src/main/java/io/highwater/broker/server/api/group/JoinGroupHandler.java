@@ -31,10 +31,10 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequest, JoinGro
                 request.groupId(),
                 call.requester(),
                 (coordinator, context, nowMs) -> {
- // It may wait for days, and what is kept of it counts for its group.
- call.scale().release();
- return coordinator.onJoinGroup(request, context, nowMs);
- },
+                    // It may wait for days, and what is kept of it counts for its group.
+                    call.scale().release();
+                    return coordinator.onJoinGroup(request, context, nowMs);
+                },
                 JoinGroupResponse.class,
                 error -> new JoinGroupResponse().errorCode(call.code(error)));
     }

@@ -31,10 +31,10 @@ public final class SyncGroupHandler implements Handler<SyncGroupRequest, SyncGro
                 request.groupId(),
                 call.requester(),
                 (coordinator, context, nowMs) -> {
- // It may wait for days, and what is kept of it counts for its group.
- call.scale().release();
- return coordinator.onSyncGroup(request, context, nowMs);
- },
+                    // It may wait for days, and what is kept of it counts for its group.
+                    call.scale().release();
+                    return coordinator.onSyncGroup(request, context, nowMs);
+                },
                 SyncGroupResponse.class,
                 error -> new SyncGroupResponse().errorCode(call.code(error)));
     }

@@ -484,7 +484,9 @@ public final class Partition {
 
     /// The next closed segment to be read again; see [Scrubber].
     public Optional<ScrubTask> prepareScrub(long fromOffset) {
-        return closing || offline ? Optional.empty() : log.scrubber().prepare(fromOffset).or(() -> log.scrubber().prepareActive(fromOffset));
+        return closing || offline
+                ? Optional.empty()
+                : log.scrubber().prepare(fromOffset).or(() -> log.scrubber().prepareActive(fromOffset));
     }
 
     public List<DamagedRange> scrubbed(ScrubTask task) {

@@ -4,6 +4,7 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +15,9 @@ public final class ReportingDisk extends ForwardingDisk {
 
     private final LongAdder damages;
 
+    /// A start reads some files several times.
+    private final AtomicReference<String> last = new AtomicReference<>("");
+
     public ReportingDisk(Disk disk, MetricRegistry registry) {
         super(disk);
         this.damages = registry.counter(
@@ -23,6 +27,9 @@ public final class ReportingDisk extends ForwardingDisk {
 
     @Override
     public void reportDamage(Path file, String finding) {
+        if (last.getAndSet(file + finding).equals(file + finding)) {
+            return;
+        }
         damages.increment();
         LOG.atWarn().addKeyValue("file", file).log("a file is damaged: {}", finding);
         super.reportDamage(file, finding);

@@ -38,13 +38,15 @@ final class Pem {
     }
 
     /// @param password for an encrypted key
-    static PrivateKey key(String text, X509Certificate own, String password) throws GeneralSecurityException { List<byte[]> plain = blocks(text, "PRIVATE KEY");
+    static PrivateKey key(String text, X509Certificate own, String password) throws GeneralSecurityException {
+        List<byte[]> plain = blocks(text, "PRIVATE KEY");
         List<byte[]> encrypted = blocks(text, "ENCRYPTED PRIVATE KEY");
         if (plain.size() + encrypted.size() != 1) {
             throw new GeneralSecurityException(
                     "it needs exactly one key in PKCS#8; 'openssl pkcs8 -topk8' converts other forms");
         }
-        var spec = plain.isEmpty() ? decrypt(encrypted.getFirst(), password) : new PKCS8EncodedKeySpec(plain.getFirst());
+        var spec =
+                plain.isEmpty() ? decrypt(encrypted.getFirst(), password) : new PKCS8EncodedKeySpec(plain.getFirst());
         try {
             return KeyFactory.getInstance(own.getPublicKey().getAlgorithm()).generatePrivate(spec);
         } catch (InvalidKeySpecException e) {
@@ -60,7 +62,8 @@ final class Pem {
             return new EncryptedPrivateKeyInfo(block);
         } catch (IOException e) {
             throw new GeneralSecurityException(
-                    "the key is encrypted in a way that Java cannot read, such as 3DES; 'openssl pkcs8 -topk8 -v2 aes256' converts it",
+                    "the key is encrypted in a way that Java cannot read, such as 3DES; 'openssl pkcs8 -topk8 -v2"
+                            + " aes256' converts it",
                     e);
         }
     }

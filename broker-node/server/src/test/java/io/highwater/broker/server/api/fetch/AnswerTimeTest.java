@@ -19,7 +19,8 @@ class AnswerTimeTest {
     void aNewHighWatermarkWaitsALittleAndOnlyAfterAnAcknowledgement() {
         assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_000)).isEqualTo(1_025);
         assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030)).isEqualTo(1_030);
-        assertThat(AnswerTime.of(1_000, 500, false).dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030)).isEqualTo(1_500);
+        assertThat(AnswerTime.of(1_000, 500, false).dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030))
+                .isEqualTo(1_500);
     }
 
     @Test

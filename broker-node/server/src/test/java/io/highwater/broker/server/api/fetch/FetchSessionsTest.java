@@ -23,7 +23,8 @@ class FetchSessionsTest {
     private static final long LATER = 200_000;
 
     private static final int UNREADABLE = 999;
-    private static final FetchSessions.Reader SHOP = new FetchSessions.Reader("shop", key -> key.partition() != UNREADABLE);
+    private static final FetchSessions.Reader SHOP =
+            new FetchSessions.Reader("shop", key -> key.partition() != UNREADABLE);
     private static final FetchSessions.Reader OTHER = new FetchSessions.Reader("other", _ -> true);
 
     private final Budget memory = new Budget(10_000, Usage.UNWATCHED);
@@ -31,10 +32,13 @@ class FetchSessionsTest {
 
     @Test
     void nothingIsKeptForAPartitionThatTheClientCannotRead() {
-        assertThat(sessions.begin(request(0, 0, 0, UNREADABLE), VERSION, SHOP, 0).sessionId()).isZero();
+        assertThat(sessions.begin(request(0, 0, 0, UNREADABLE), VERSION, SHOP, 0)
+                        .sessionId())
+                .isZero();
         int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
 
-        assertThat(sessions.begin(request(id, 1, UNREADABLE), VERSION, SHOP, 0).sessionId()).isZero();
+        assertThat(sessions.begin(request(id, 1, UNREADABLE), VERSION, SHOP, 0).sessionId())
+                .isZero();
         assertThat(memory.heldBy("shop")).isZero();
     }
 
@@ -51,9 +55,12 @@ class FetchSessionsTest {
         int oldest = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
         int newest = sessions.begin(request(0, 0, 0), VERSION, SHOP, 1).sessionId();
 
-        assertThat(sessions.begin(request(0, 0, 0), VERSION, OTHER, 2).sessionId()).isPositive();
-        assertThat(sessions.begin(request(oldest, 1), VERSION, SHOP, 3).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
-        assertThat(sessions.begin(request(newest, 1), VERSION, OTHER, 3).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(sessions.begin(request(0, 0, 0), VERSION, OTHER, 2).sessionId())
+                .isPositive();
+        assertThat(sessions.begin(request(oldest, 1), VERSION, SHOP, 3).error())
+                .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(sessions.begin(request(newest, 1), VERSION, OTHER, 3).error())
+                .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         assertThat(sessions.begin(request(newest, 1), VERSION, SHOP, 3).error()).isEqualTo(ErrorCode.NONE);
     }
 
@@ -102,7 +109,8 @@ class FetchSessionsTest {
     void aRequestOutOfTurnIsRefused() {
         int id = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
 
-        assertThat(sessions.begin(request(id, 2), VERSION, SHOP, 0).error()).isEqualTo(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
+        assertThat(sessions.begin(request(id, 2), VERSION, SHOP, 0).error())
+                .isEqualTo(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
         assertThat(sessions.begin(request(id, 1), VERSION, SHOP, 0).error()).isEqualTo(ErrorCode.NONE);
     }
 
@@ -147,7 +155,8 @@ class FetchSessionsTest {
         int old = sessions.begin(request(0, 0, 0), VERSION, SHOP, 0).sessionId();
         sessions.begin(request(0, 0, 0), VERSION, SHOP, LATER);
 
-        assertThat(sessions.begin(request(0, 0, 0), VERSION, SHOP, LATER).sessionId()).isPositive();
+        assertThat(sessions.begin(request(0, 0, 0), VERSION, SHOP, LATER).sessionId())
+                .isPositive();
         assertThat(sessions.begin(request(old, 1), VERSION, SHOP, LATER).error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     }

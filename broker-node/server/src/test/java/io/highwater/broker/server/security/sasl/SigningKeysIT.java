@@ -37,15 +37,18 @@ class SigningKeysIT {
                 "CLIENT",
                 SecurityProtocol.SASL_PLAINTEXT,
                 Map.of(
-                        "sasl.oauthbearer.jwks.endpoint.url", "http://127.0.0.1:" + provider.getAddress().getPort(),
-                        "sasl.oauthbearer.jwks.endpoint.refresh.ms", "1"));
+                        "sasl.oauthbearer.jwks.endpoint.url",
+                        "http://127.0.0.1:" + provider.getAddress().getPort(),
+                        "sasl.oauthbearer.jwks.endpoint.refresh.ms",
+                        "1"));
         var keys = new SigningKeys(config, new IdentityProvider(config, new Jaas("module", Map.of())));
         try (var logins = Executors.newVirtualThreadPerTaskExecutor()) {
             await().until(() -> {
                 keys.refreshWhenOld();
                 return readings.get() == 2;
             });
-            List<Future<Key>> unknown = Stream.generate(() -> logins.submit(() -> keys.resolveKey(token("unknown"), List.of())))
+            List<Future<Key>> unknown = Stream.generate(
+                            () -> logins.submit(() -> keys.resolveKey(token("unknown"), List.of())))
                     .limit(200)
                     .toList();
 
