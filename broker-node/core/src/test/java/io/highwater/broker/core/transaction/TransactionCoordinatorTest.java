@@ -203,10 +203,9 @@ class TransactionCoordinatorTest {
         coordinator = new TransactionCoordinator(SETTINGS);
         for (var record : log) {
             var value = record.value() == null ? null : Unpooled.wrappedBuffer(record.valueBytes());
-            coordinator.replay(
-                    TransactionRecord.read(Unpooled.wrappedBuffer(record.keyBytes()), value)
-                            .orElseThrow(),
-                    nowMs);
+            var read = TransactionRecord.read(Unpooled.wrappedBuffer(record.keyBytes()), value)
+                    .orElseThrow();
+            coordinator.replay(new TransactionRecord(read.transactionalId(), read.value(), record.owner()), nowMs);
         }
         coordinator.onLoaded();
     }
