@@ -49,10 +49,6 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
     public CompletionStage<DescribeClusterResponse> handle(Call call, DescribeClusterRequest request) {
         var response = new DescribeClusterResponse().clusterId(clusterId).controllerId(metadata.controllerId(nodeId));
         byte served = controllerListeners.contains(call.connection().listener()) ? CONTROLLERS : BROKERS;
-        if (served == CONTROLLERS && !call.rights().allow(ALTER)) {
-            return refusal(
-                    call, ErrorCode.CLUSTER_AUTHORIZATION_FAILED, ErrorCode.CLUSTER_AUTHORIZATION_FAILED.message());
-        }
         if (request.endpointType() != BROKERS && request.endpointType() != CONTROLLERS) {
             return refusal(
                     call, ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, "Unsupported endpoint type " + request.endpointType());
@@ -63,6 +59,11 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
                     call.version() == 0 ? ErrorCode.INVALID_REQUEST : ErrorCode.MISMATCHED_ENDPOINT_TYPE,
                     "The request was sent to an endpoint of type %s, but we wanted an endpoint of type %s"
                             .formatted(name(served), name(request.endpointType())));
+        }
+        if (served == CONTROLLERS && !call.rights().allow(ALTER)) {
+            return CompletableFuture.completedFuture(new DescribeClusterResponse()
+                    .errorCode(call.code(ErrorCode.CLUSTER_AUTHORIZATION_FAILED))
+                    .errorMessage(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.message()));
         }
         if (request.includeClusterAuthorizedOperations()) {
             response.clusterAuthorizedOperations(call.rights().clusterBits());
