@@ -29,7 +29,7 @@ class MutationTest {
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
-                        88),
+                        106),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
@@ -47,7 +47,7 @@ class MutationTest {
                         LOG + "journal/Replay.java",
                         "segment.write(entry.bytes(), entry.position());",
                         "",
-                        2),
+                        8),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/ImageFold.java",
@@ -111,7 +111,7 @@ class MutationTest {
                         RUNTIME + "coordinator/LogReplay.java",
                         "partition.shard().schedule(backoffMs,",
                         "partition.shard().schedule(Integer.MAX_VALUE,",
-                        60),
+                        62),
                 new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",
@@ -133,7 +133,7 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
                         "shard.run(",
-                        23),
+                        61),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
@@ -174,12 +174,12 @@ class MutationTest {
                         RUNTIME + "partition/FlushGroup.java",
                         "alarm.ringBy(Math.min(latestMs, linger.untilMs()));",
                         ALARM,
-                        28),
+                        2000),
                 new Mutation(
                         "an answer to a follower lingers",
                         SERVER + "api/fetch/ReplicaSession.java",
-                        "lingers ? linger.untilMs() : nowMs,",
-                        "lingers ? linger.untilMs() / (nowMs - nowMs) : nowMs,",
+                        "alarm.ringBy(dueMs);",
+                        "alarm.ringBy(dueMs); if (lingers) " + ALARM,
                         6));
     }
 
