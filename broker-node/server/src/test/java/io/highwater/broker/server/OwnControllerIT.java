@@ -116,9 +116,12 @@ class OwnControllerIT {
             ask(CONTROLLER, ApiKey.VOTE, 0, vote(Integer.MAX_VALUE, CONTROLLER));
         }
 
-        admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 1)))
-                .all()
-                .get();
+        // A broker that takes long to find the new leader is fenced meanwhile, and comes back.
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 2)))
+                        .all()
+                        .get());
 
         assertThat(admin.describeMetadataQuorum().quorumInfo().get().leaderEpoch())
                 .isEqualTo(Integer.MAX_VALUE / 2 + 1);
