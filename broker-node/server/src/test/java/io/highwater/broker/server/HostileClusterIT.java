@@ -158,6 +158,9 @@ class HostileClusterIT {
                             CALLERS.get(turn++ % CALLERS.size()),
                             "%s of %s %s".formatted(shape, api, version));
                 }
+                if (api == ApiKeys.END_QUORUM_EPOCH) {
+                    awaitController();
+                }
                 othersNoticeNothing(api);
             }
         }
@@ -213,6 +216,13 @@ class HostileClusterIT {
                 .failFast("a node has ended", () -> !controller.isAlive() || !broker.isAlive())
                 .ignoreExceptions()
                 .until(() -> admin.createTopics(wanted).topicId(topic).get(), Objects::nonNull);
+    }
+
+    /// A caller with the rights of a node may start an election. What is forwarded waits for its end.
+    private void awaitController() {
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> admin.describeMetadataQuorum().quorumInfo().get(), Objects::nonNull);
     }
 
     private List<ApiKeys> served() throws IOException {

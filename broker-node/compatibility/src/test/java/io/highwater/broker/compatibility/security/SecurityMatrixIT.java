@@ -110,7 +110,11 @@ class SecurityMatrixIT {
             Set<String> asked = new RightsTable(node, admin).play(transcript);
             transcript.isThatOfApacheKafka("rights");
             if (!Transcript.IS_RECORDING) {
-                assertThat(asked).containsAll(served(node.open())).containsAll(served(node.controller()));
+                // The heartbeat of the new consumer protocol is refused before any right counts.
+                assertThat(served(node.open()))
+                        .filteredOn(api -> !api.equals("consumer-group-heartbeat"))
+                        .isSubsetOf(asked);
+                assertThat(served(node.controller())).isSubsetOf(asked);
             }
         }
     }
