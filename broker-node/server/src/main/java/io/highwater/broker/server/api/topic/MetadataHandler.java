@@ -39,6 +39,8 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
             Api.of(ApiKey.METADATA, 0, 13, MetadataRequest::read);
     /// Below this version an empty list of topics means all of them.
     private static final short FIRST_WITH_NO_TOPICS = 1;
+    /// Two earlier versions can name a topic by its id too, but their answers must have a name.
+    private static final short FIRST_WITH_NULL_NAMES = 12;
 
     private final ClusterMetadata metadata;
     private final TopicCreation creation;
@@ -124,11 +126,12 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
             Map<String, ErrorCode> failures) {
         String name = asked.name();
         if (!asked.topicId().equals(Uuid.ZERO)) {
+            String noName = call.version() < FIRST_WITH_NULL_NAMES ? "" : null;
             return image.topic(asked.topicId())
                     .map(topic -> call.may(DESCRIBE, TOPIC, topic.name())
                             ? describe(call, request, image, topic)
-                            : unknown(call, ErrorCode.TOPIC_AUTHORIZATION_FAILED, null, asked.topicId()))
-                    .orElseGet(() -> unknown(call, ErrorCode.UNKNOWN_TOPIC_ID, null, asked.topicId()));
+                            : unknown(call, ErrorCode.TOPIC_AUTHORIZATION_FAILED, noName, asked.topicId()))
+                    .orElseGet(() -> unknown(call, ErrorCode.UNKNOWN_TOPIC_ID, noName, asked.topicId()));
         }
         if (name == null) {
             return unknown(call, ErrorCode.INVALID_REQUEST, "", Uuid.ZERO);
