@@ -14,14 +14,14 @@
   <description>What the services share</description>
 
   <modules>
-    <module>apache-kafka-testing</module>
     <module>event-contracts</module>
     <module>files</module>
-    <module>highwater-testcontainers</module>
     <module>kafka-access</module>
     <module>message-type</module>
     <module>outbox</module>
-    <module>platform-testing</module>
     <module>rest-access</module>
+    <module>testing/apache-kafka-testing</module>
+    <module>testing/highwater-testcontainers</module>
+    <module>testing/platform-testing</module>
   </modules>
 </project>

@@ -33,7 +33,7 @@ public final class Archives {
 
     /// Apache Kafka's tools, and what their scripts are called there.
     private static final String KAFKA_JARS =
-            "libs/apache-kafka-testing/target/classes/io/highwater/testing/kafka/class-path.txt";
+            "libs/testing/apache-kafka-testing/target/classes/io/highwater/testing/kafka/class-path.txt";
 
     private final Path root;
     private final Path target;
