@@ -18,6 +18,7 @@
   <modules>
     <module>build/compiler</module>
     <module>build/formatter</module>
+    <module>build/manual</module>
     <module>broker-node</module>
     <module>libs</module>
     <module>order-service</module>

@@ -47,7 +47,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: 30 partitions lack a replica
-              look: docs/operations.md, A broker is away
+              look: docs/broker/operations.md, A broker is down
       - {alertname: PartitionsUnderMinIsr, eval_time: 3m15s, exp_alerts: []}
       - alertname: PartitionsUnderMinIsr
         eval_time: 4m
@@ -55,7 +55,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: 20 partitions acknowledge nothing, because too few replicas are in sync
-              look: docs/operations.md, A broker is away
+              look: docs/broker/operations.md, A broker is down
       - {alertname: NoController, eval_time: 3m, exp_alerts: []}
       - alertname: NoController
         eval_time: 4m
@@ -63,7 +63,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "no majority of the brokers: topics and leaders cannot change"
-              look: docs/operations.md, A broker is away
+              look: docs/broker/operations.md, A broker is down
 
   - name: one request in ten fails
     interval: 15s

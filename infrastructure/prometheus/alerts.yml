@@ -125,7 +125,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.service }} reads nothing, because its database or the broker is away"
+          summary: "{{ $labels.service }} reads nothing, because its database or the broker is down"
           look: "its /actuator/health; it goes on by itself"
 
       # The counter of a topic starts at 1 with its first record, which increase() does not see.
@@ -145,7 +145,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} partitions lack a replica"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: PartitionsUnderMinIsr
         expr: sum(highwater_partitions_under_min_isr) > 0
@@ -153,7 +153,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions acknowledge nothing, because too few replicas are in sync"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: PartitionsLeaderless
         expr: max(highwater_partitions_leaderless) > 0
@@ -161,7 +161,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions can neither be read nor written"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: NoController
         expr: sum(highwater_controller_active) == 0
@@ -169,14 +169,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "no majority of the brokers: topics and leaders cannot change"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: AcknowledgedRecordsLost
         expr: sum by (service) (increase(highwater_replica_lost_records_total[1h])) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.service }} gave up {{ $value | printf \"%.0f\" }} acknowledged records to an unclean election"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: PartitionsOffline
         expr: highwater_partitions_offline > 0
@@ -191,28 +191,28 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} coordinators or replicas of {{ $labels.service }} could not load or go on"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: BrokerFileDamaged
         expr: highwater_damaged_files_total > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} has found {{ $value }} damaged files since its start"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: BrokerLimitReached
         expr: increase(highwater_limit_refusals_total[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "The limit {{ $labels.limit }} of {{ $labels.service }} refuses clients"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: BrokerCertificateExpires
         expr: highwater_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.subject }} on {{ $labels.service }} expires within 14 days"
-          look: "docs/operations.md, A broker is away"
+          look: "docs/broker/operations.md, A broker is down"
 
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (le) (rate(highwater_log_flush_seconds_bucket[5m]))) > 0.5

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("../../docs/settings.md");
+    private static final Path PAGE = Path.of("../../docs/broker/settings.md");
 
     @Test
     void thePageSaysWhatTheTableSays() throws IOException {
@@ -17,7 +17,7 @@ class SettingsPageTest {
         }
 
         assertThat(Files.readString(PAGE).equals(SettingsPage.write()))
-                .as("docs/settings.md says what the table says; if not, write it anew as it explains itself")
+                .as("docs/broker/settings.md says what the table says; if not, write it anew as it explains itself")
                 .isTrue();
     }
 

@@ -33,7 +33,8 @@ public final class PackagedBroker {
         var docker = repository.resolve("infrastructure/docker");
         return new ImageFromDockerfile("highwater/broker:packaged", false)
                 .withFileFromPath(
-                        "Dockerfile", repository.resolve("libs/testing/highwater-testcontainers/src/test/docker/Dockerfile"))
+                        "Dockerfile",
+                        repository.resolve("libs/testing/highwater-testcontainers/src/test/docker/Dockerfile"))
                 .withFileFromPath("broker-server.jar", jar)
                 .withFileFromPath("java.options", repository.resolve("infrastructure/java/broker.options"))
                 .withFileFromPath("bin/start", docker.resolve("start"), EXECUTABLE)

@@ -1,5 +1,5 @@
 /// What clients can make a node hold, and how much of it. [io.highwater.broker.server.limit.Limit] names each limit;
-/// docs/limits.md says what a client sees above it.
+/// docs/broker/limits.md says what a client sees above it.
 @NullMarked
 package io.highwater.broker.server.limit;
 
