@@ -140,6 +140,14 @@ operations:
     action: receive
     channel:
       $ref: '#/channels/orders_events'
+  order-insights-receives-orders_events:
+    action: receive
+    channel:
+      $ref: '#/channels/orders_events'
+  connect-worker-receives-orders_events:
+    action: receive
+    channel:
+      $ref: '#/channels/orders_events'
   inventory-service-receives-orders_events:
     action: receive
     channel:

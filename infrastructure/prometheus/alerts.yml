@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "events of {{ $labels.source }} reach the broker {{ $value | humanizeDuration }} late"
-          look: "GET /actuator/relay of the outbox-relay; is the broker slow or away?"
+          look: "GET /actuator/relay of the outbox-relay; is the broker slow or down?"
 
       - alert: WriteAheadLogPilesUp
         expr: highwater_relay_lag_bytes > 512 * 1024 * 1024
