@@ -29,6 +29,7 @@
     <module>outbox-relay</module>
     <module>order-insights</module>
     <module>connect-worker</module>
+    <module>examples/best-sellers</module>
     <module>examples/loyalty-service</module>
     <module>console</module>
     <module>runner</module>
