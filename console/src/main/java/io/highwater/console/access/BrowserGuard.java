@@ -1,32 +1,39 @@
 package io.highwater.console.access;
 
+import io.highwater.console.settings.ConsoleSettings;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /// Keeps other sites out. Any page that the operator visits can send a form to localhost, or point its own name there.
+///
+/// It stands before Spring Security, which a platform without tokens leaves out.
 @Component
+@Order(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1)
 final class BrowserGuard extends OncePerRequestFilter {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
             + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    private final Tokens tokens;
+    private final boolean needsTokens;
     private final Set<String> hosts;
 
-    BrowserGuard(Tokens tokens, @Value("${highwater.console.hosts:}") Set<String> hosts) {
-        this.tokens = tokens;
-        this.hosts = hosts;
+    BrowserGuard(Optional<JwtDecoder> tokens, ConsoleSettings settings) {
+        this.needsTokens = tokens.isPresent();
+        this.hosts = settings.hosts();
     }
 
     @Override
@@ -54,7 +61,7 @@ final class BrowserGuard extends OncePerRequestFilter {
 
     /// With tokens any name will do, because a foreign name does not get the cookie.
     private boolean isOwnHost(String host) {
-        return tokens.areNeeded() || LOOPBACK.matcher(host).matches() || hosts.contains(host);
+        return needsTokens || LOOPBACK.matcher(host).matches() || hosts.contains(host);
     }
 
     /// Browsers send at least one of these headers with a form, and pages cannot change them.

@@ -1,6 +1,7 @@
 package io.highwater.console.parts;
 
 import io.highwater.console.reading.ProblemException;
+import io.highwater.console.settings.ConsoleSettings;
 import io.highwater.files.FileFault;
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /// Kills and starts parts through the runner's folder `run`. There `NAME.pid` names a process, `NAME.probe` says where
@@ -23,8 +23,8 @@ public final class Parts {
 
     private final String folder;
 
-    Parts(@Value("${highwater.console.run-directory:}") String folder) {
-        this.folder = folder;
+    Parts(ConsoleSettings settings) {
+        this.folder = settings.runDirectory();
     }
 
     /// By name; empty when no runner supervises the platform.

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.PostExchange;
 
 /// The notification service.
 @Component
 public final class Notifications {
-    private final ServiceClient service;
+    private final Api api;
 
     /// Newest first.
     ///
@@ -26,19 +29,28 @@ public final class Notifications {
     /// A notification that is selected but cannot be sent again.
     public record HeldBack(UUID deliveryId, String reason) {}
 
-    Notifications(Environment settings) {
-        service = new ServiceClient("notification-service", settings);
+    interface Api {
+        @GetExchange("/notifications")
+        Page ofOrder(Operator operator, @RequestParam UUID orderId);
+
+        @GetExchange("/dlq?status=PARKED&limit=20")
+        Page parked(Operator operator);
+
+        @PostExchange("/dlq/redrive")
+        Redrive redrive(Operator operator, @RequestBody Map<String, ?> request);
+    }
+
+    Notifications(Api api) {
+        this.api = api;
     }
 
     /// Oldest first.
     public List<Notification> ofOrder(Operator operator, UUID orderId) {
-        return service.get(operator, Page.class, "/notifications?orderId={id}", orderId)
-                .items
-                .reversed();
+        return api.ofOrder(operator, orderId).items.reversed();
     }
 
     public Page parked(Operator operator) {
-        return service.get(operator, Page.class, "/dlq?status=PARKED&limit=20");
+        return api.parked(operator);
     }
 
     /// @param orderId "" for the parked notifications of all orders
@@ -51,9 +63,9 @@ public final class Notifications {
         return send(operator, body);
     }
 
-    private Redrive send(Operator operator, Object body) {
+    private Redrive send(Operator operator, Map<String, ?> body) {
         try {
-            return service.post(operator, Redrive.class, body, "/dlq/redrive");
+            return api.redrive(operator, body);
         } catch (ProblemException e) {
             throw e.status().isSameCodeAs(HttpStatus.CONFLICT)
                     ? ProblemException.conflict(

@@ -2,42 +2,40 @@ package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.Environment;
-import org.springframework.stereotype.Component;
-import tools.jackson.databind.JsonNode;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 
 /// The order service.
-@Component
-public final class Orders {
-    private final ServiceClient service;
-
+@HttpExchange("/orders")
+public interface Orders {
     /// Newest first.
-    public record Page(List<Order> orders, @Nullable String nextCursor) {}
+    record Page(List<Order> orders, @Nullable String nextCursor) {}
 
-    Orders(Environment settings) {
-        service = new ServiceClient("order-service", settings);
-    }
+    /// What a customer orders.
+    record NewOrder(String userId, List<Order.Line> lines) {}
 
     /// @param userId "" for all users
     /// @param cursor "" for the newest
-    public Page list(Operator operator, String userId, String cursor, int limit) {
-        return service.get(
-                operator, Page.class, "/orders?userId={user}&cursor={cursor}&limit={limit}", userId, cursor, limit);
+    @GetExchange
+    Page list(Operator operator, @RequestParam String userId, @RequestParam String cursor, @RequestParam int limit);
+
+    @GetExchange("/{id}")
+    Order get(Operator operator, @PathVariable UUID id);
+
+    @PostExchange
+    Order place(Operator operator, @RequestBody NewOrder order);
+
+    /// One piece of an article.
+    default Order place(Operator operator, String userId, String sku) {
+        return place(operator, new NewOrder(userId, List.of(new Order.Line(sku, 1))));
     }
 
-    public Order get(Operator operator, UUID id) {
-        return service.get(operator, Order.class, "/orders/{id}", id);
-    }
-
-    public Order place(Operator operator, String userId, String sku) {
-        return service.post(
-                operator, Order.class, Map.of("userId", userId, "lines", List.of(new Order.Line(sku, 1))), "/orders");
-    }
-
-    public void sendBack(Operator operator, UUID id) {
-        service.post(operator, JsonNode.class, Map.of(), "/orders/{id}/return", id);
-    }
+    @PostExchange("/{id}/return")
+    Order sendBack(Operator operator, @PathVariable UUID id);
 }

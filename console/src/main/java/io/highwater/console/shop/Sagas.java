@@ -7,56 +7,74 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 
 /// The saga orchestrator.
 @Component
 public final class Sagas {
     private static final int MOST = 10;
 
-    private final ServiceClient service;
+    private final Api api;
 
     /// @param hasMore whether older ones are left out
     public record Found(List<Saga> items, boolean hasMore) {}
 
-    private record Page(List<Item> items, @Nullable String nextCursor) {}
+    @HttpExchange("/sagas")
+    interface Api {
+        @GetExchange("/{id}")
+        Saga get(Operator operator, @PathVariable UUID id);
 
-    private record Item(UUID sagaId) {}
+        @GetExchange
+        Page find(Operator operator, @RequestParam Map<String, ?> filter, @RequestParam int limit);
 
-    Sagas(Environment settings) {
-        service = new ServiceClient("saga-orchestrator", settings);
+        @PostExchange("/{id}/{action}")
+        Saga act(Operator operator, @PathVariable UUID id, @PathVariable String action, @RequestBody Decision decision);
+    }
+
+    record Page(List<Item> items, @Nullable String nextCursor) {}
+
+    record Item(UUID sagaId) {}
+
+    record Decision(String operator, String reason, String step) {}
+
+    Sagas(Api api) {
+        this.api = api;
     }
 
     public Saga get(Operator operator, UUID id) {
-        return service.get(operator, Saga.class, "/sagas/{id}", id);
+        return api.get(operator, id);
     }
 
     /// Oldest first: that of the order, then that of its return.
     public List<Saga> ofOrder(Operator operator, UUID orderId) {
-        return find(operator, "orderId={id}", orderId).items.reversed();
+        return find(operator, Map.of("orderId", orderId)).items.reversed();
     }
 
     public Found ofTrace(Operator operator, String traceId) {
-        return find(operator, "traceId={id}", traceId);
+        return find(operator, Map.of("traceId", traceId));
     }
 
     /// Those that wait for a decision, then those that run for too long.
     public Found stuck(Operator operator, Duration tooLong) {
-        Found waiting = find(operator, "state=NEEDS_OPERATOR,SUSPENDED");
-        Found slow = find(operator, "state=RUNNING,COMPENSATING&olderThan={age}", tooLong);
+        Found waiting = find(operator, Map.of("state", "NEEDS_OPERATOR,SUSPENDED"));
+        Found slow = find(operator, Map.of("state", "RUNNING,COMPENSATING", "olderThan", tooLong.toString()));
         return new Found(
                 Stream.concat(waiting.items.stream(), slow.items.stream()).toList(), waiting.hasMore || slow.hasMore);
     }
 
     /// @param step that the operator saw. The action is refused if the saga has moved on meanwhile
     public Saga act(Operator operator, UUID id, String action, String step, String reason) {
-        var body = Map.of("operator", operator.name(), "reason", reason, "step", step);
-        return service.post(operator, Saga.class, body, "/sagas/{id}/{action}", id, action);
+        return api.act(operator, id, action, new Decision(operator.name(), reason, step));
     }
 
-    private Found find(Operator operator, String filter, Object... variables) {
-        Page page = service.get(operator, Page.class, "/sagas?limit=" + MOST + "&" + filter, variables);
+    private Found find(Operator operator, Map<String, ?> filter) {
+        Page page = api.find(operator, filter, MOST);
         return new Found(
                 page.items.stream().map(item -> get(operator, item.sagaId)).toList(), page.nextCursor != null);
     }

@@ -51,7 +51,7 @@ final class Templates implements ViewResolver, Ordered {
         }
         return (model, request, response) -> {
             var values = new HashMap<String, @Nullable Object>(Formats.LAMBDAS);
-            values.put(Operator.ATTRIBUTE, request.getAttribute(Operator.ATTRIBUTE));
+            values.put("operator", Operator.of(request.getUserPrincipal()));
             values.put("query", Objects.toString(request.getQueryString(), "").replaceAll("(^|&)page=[^&]*", ""));
             // For the navigation: "in-cluster" and "in-topics" are true in the template "cluster/topics".
             Stream.of(name.split("/")).forEach(part -> values.put("in-" + part, true));

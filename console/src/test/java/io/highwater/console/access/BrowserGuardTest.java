@@ -2,6 +2,8 @@ package io.highwater.console.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.console.settings.ConsoleSettings;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,7 +12,8 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 class BrowserGuardTest {
-    private final BrowserGuard guard = new BrowserGuard(new Tokens(Optional.empty()), Set.of("shop.test"));
+    private final BrowserGuard guard = new BrowserGuard(
+            Optional.empty(), new ConsoleSettings("", "", "", Duration.ZERO, "", Set.of("shop.test"), ""));
 
     @ParameterizedTest
     @CsvSource(textBlock = """

@@ -1,5 +1,7 @@
 package io.highwater.contracts;
 
+import java.util.List;
+
 /// The topics of the platform and, in each comment, their key.
 public final class Topics {
     /// Key: user id, so that one user's events and one order's events stay in order.
@@ -30,4 +32,18 @@ public final class Topics {
     public static final String NOTIFICATIONS_PARKED = "notifications_parked";
 
     private Topics() {}
+
+    /// Every topic of the platform.
+    public static List<String> all() {
+        return List.of(
+                ORDERS_EVENTS,
+                ORDER_COMMANDS,
+                INVENTORY_COMMANDS,
+                PAYMENT_COMMANDS,
+                SAGA_REPLIES,
+                INVENTORY_EVENTS,
+                PAYMENT_EVENTS,
+                NOTIFICATIONS_DLQ,
+                NOTIFICATIONS_PARKED);
+    }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ class AsyncApiTest {
                 .toList();
 
         assertThat(at(api, "channels").keySet()).containsExactlyInAnyOrderElementsOf(topics);
+        assertThat(new ArrayList<Object>(Topics.all())).containsExactlyInAnyOrderElementsOf(topics);
     }
 
     @Test

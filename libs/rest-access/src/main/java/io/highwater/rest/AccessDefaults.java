@@ -40,7 +40,7 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
         String address = environment.getProperty(
                 "highwater.published-address", environment.getRequiredProperty("server.address"));
         if (!address.matches("localhost|127(\\.\\d+){3}|\\[?::1]?")
-                && !environment.getProperty("highwater.rest.open", Boolean.class, false)) {
+                && !RestSettings.of(environment).open()) {
             throw new InvalidConfigurationPropertyValueException(
                     "server.address",
                     address,

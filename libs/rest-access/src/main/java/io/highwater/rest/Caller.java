@@ -16,7 +16,8 @@ public record Caller(Optional<String> customer) {
     /// To be called on the thread of the request, by a route that needs a token.
     public static Caller current() {
         Authentication login = SecurityContextHolder.getContext().getAuthentication();
-        if (login == null || login.getAuthorities().stream().anyMatch(right -> OPERATOR.equals(right.getAuthority()))) {
+        if (login == null
+                || login.getAuthorities().stream().anyMatch(authority -> OPERATOR.equals(authority.getAuthority()))) {
             return new Caller(Optional.empty());
         }
         String subject = login.getName();

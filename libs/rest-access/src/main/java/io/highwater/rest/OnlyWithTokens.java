@@ -4,10 +4,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.context.EnvironmentAware;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Leaves Spring Security out of a service without tokens: it would ask for a generated password, and slow the start.
-public final class OnlyWithTokens implements AutoConfigurationImportFilter, EnvironmentAware {
+/// As a `@Conditional`, it does the same for a configuration of the service.
+public final class OnlyWithTokens implements AutoConfigurationImportFilter, Condition, EnvironmentAware {
     private boolean needsTokens = true;
 
     @Override
@@ -25,5 +29,10 @@ public final class OnlyWithTokens implements AutoConfigurationImportFilter, Envi
                             || name.startsWith("io.highwater.rest."));
         }
         return matches;
+    }
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return AccessDefaults.needsTokens(context.getEnvironment());
     }
 }

@@ -36,7 +36,7 @@ final class Refusals
         switch (failure) {
             case AuthenticationServiceException _ -> {
                 LOG.warn("tokens cannot be checked: {}", failure.getMessage());
-                refuse(response, HttpStatus.SERVICE_UNAVAILABLE, "", "The identity provider is away; try again soon");
+                refuse(response, HttpStatus.SERVICE_UNAVAILABLE, "", "The identity provider is down; try again soon");
             }
             case OAuth2AuthenticationException _ ->
                 refuse(

@@ -2,9 +2,9 @@ package io.highwater.rest;
 
 import jakarta.servlet.DispatcherType;
 import java.util.List;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.config.Customizer;
@@ -24,22 +24,21 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
             "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration"
         })
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@EnableConfigurationProperties(RestSettings.class)
 public class RestAccessAutoConfiguration {
     private static final List<String> ALWAYS_PUBLIC = List.of(
             "/actuator/health/**", "/actuator/prometheus", "/v3/api-docs/**", "/swagger-ui.html", "/swagger-ui/**");
 
     @Bean
-    SecurityFilterChain routes(
-            HttpSecurity http,
-            @Value("${highwater.rest.public-routes:}") List<String> open,
-            @Value("${highwater.rest.customer-routes:}") List<String> forCustomers) {
+    SecurityFilterChain routes(HttpSecurity http, RestSettings settings) {
         var refusals = new Refusals();
         return http.authorizeHttpRequests(routes -> {
                     // The request that led to them was checked.
                     routes.dispatcherTypeMatchers(DispatcherType.ERROR, DispatcherType.ASYNC)
                             .permitAll();
-                    routes.requestMatchers(any(ALWAYS_PUBLIC), any(open)).permitAll();
-                    routes.requestMatchers(any(forCustomers)).authenticated();
+                    routes.requestMatchers(any(ALWAYS_PUBLIC), any(settings.publicRoutes()))
+                            .permitAll();
+                    routes.requestMatchers(any(settings.customerRoutes())).authenticated();
                     routes.anyRequest().hasAuthority(Caller.OPERATOR);
                 })
                 .oauth2ResourceServer(

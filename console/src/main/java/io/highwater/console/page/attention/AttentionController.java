@@ -5,14 +5,13 @@ import io.highwater.console.audit.Audit;
 import io.highwater.console.kafka.Brokers;
 import io.highwater.console.kafka.group.Groups;
 import io.highwater.console.reading.Readings;
+import io.highwater.console.settings.ConsoleSettings;
 import io.highwater.console.shop.Notifications;
 import io.highwater.console.shop.Sagas;
 import java.time.Duration;
 import java.util.Map;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -36,7 +35,7 @@ final class AttentionController {
             Brokers brokers,
             Audit audit,
             Readings readings,
-            @Value("${highwater.console.attention-after:10s}") Duration tooLong) {
+            ConsoleSettings settings) {
         this.sagas = sagas;
         this.notifications = notifications;
         this.letters = letters;
@@ -44,12 +43,12 @@ final class AttentionController {
         this.brokers = brokers;
         this.audit = audit;
         this.readings = readings;
-        this.tooLong = tooLong;
+        this.tooLong = settings.attentionAfter();
     }
 
     /// @param redriven the outcome of the action that has led here
     @GetMapping("/attention")
-    ModelAndView show(@RequestAttribute Operator operator, @RequestParam(defaultValue = "0") int redriven) {
+    ModelAndView show(Operator operator, @RequestParam(defaultValue = "0") int redriven) {
         return new ModelAndView(
                 "attention/overview",
                 Map.of(

@@ -9,7 +9,6 @@ import java.util.Set;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -36,7 +35,7 @@ final class RedriveController {
 
     @PostMapping("/dead-letters")
     String redriveLetters(
-            @RequestAttribute Operator operator,
+            Operator operator,
             @RequestParam String topic,
             @RequestParam(defaultValue = "") Set<String> place,
             @RequestParam String reason) {
@@ -44,17 +43,14 @@ final class RedriveController {
     }
 
     @GetMapping("/notifications")
-    ModelAndView tryNotifications(
-            @RequestAttribute Operator operator, @RequestParam(defaultValue = "") String orderId) {
+    ModelAndView tryNotifications(Operator operator, @RequestParam(defaultValue = "") String orderId) {
         return new ModelAndView(
                 "attention/notifications", Map.of("orderId", orderId, "plan", notifications.dryRun(operator, orderId)));
     }
 
     @PostMapping("/notifications")
     String redriveNotifications(
-            @RequestAttribute Operator operator,
-            @RequestParam(defaultValue = "") String orderId,
-            @RequestParam String reason) {
+            Operator operator, @RequestParam(defaultValue = "") String orderId, @RequestParam String reason) {
         var why = new Reason(reason);
         int count = notifications.redrive(operator, orderId, why.text()).selected();
         audit.record(

@@ -11,7 +11,6 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -29,7 +28,7 @@ final class SagaActionController {
     }
 
     @GetMapping
-    ModelAndView ask(@RequestAttribute Operator operator, @PathVariable UUID id, @PathVariable String path) {
+    ModelAndView ask(Operator operator, @PathVariable UUID id, @PathVariable String path) {
         var action = SagaAction.at(path);
         var others =
                 SagaAction.ALL.stream().filter(other -> !other.equals(action)).toList();
@@ -39,7 +38,7 @@ final class SagaActionController {
 
     @PostMapping
     String act(
-            @RequestAttribute Operator operator,
+            Operator operator,
             @PathVariable UUID id,
             @PathVariable String path,
             @RequestParam String step,

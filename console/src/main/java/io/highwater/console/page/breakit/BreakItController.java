@@ -12,7 +12,6 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -40,7 +39,7 @@ final class BreakItController {
     }
 
     @GetMapping
-    ModelAndView show(@RequestAttribute Operator operator) {
+    ModelAndView show(Operator operator) {
         return new ModelAndView(
                 "break",
                 Map.of(
@@ -51,7 +50,7 @@ final class BreakItController {
 
     @PostMapping("/{name}/kill")
     String kill(
-            @RequestAttribute Operator operator,
+            Operator operator,
             @PathVariable String name,
             @RequestParam long pid,
             @RequestParam(defaultValue = "false") boolean keepDown) {
@@ -61,14 +60,14 @@ final class BreakItController {
     }
 
     @PostMapping("/{name}/start")
-    String start(@RequestAttribute Operator operator, @PathVariable String name) {
+    String start(Operator operator, @PathVariable String name) {
         parts.start(name);
         audit.record(operator, "Started " + name, EXPERIMENT);
         return BACK;
     }
 
     @PostMapping("/order")
-    String order(@RequestAttribute Operator operator) {
+    String order(Operator operator) {
         orders.place(operator, "alice", "book");
         readings.forget();
         return BACK;

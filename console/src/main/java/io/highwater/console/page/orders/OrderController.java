@@ -4,6 +4,7 @@ import io.highwater.console.access.Operator;
 import io.highwater.console.audit.Audit;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.reading.Readings;
+import io.highwater.console.settings.ConsoleSettings;
 import io.highwater.console.shop.Notifications;
 import io.highwater.console.shop.Order;
 import io.highwater.console.shop.Orders;
@@ -16,12 +17,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -46,18 +45,18 @@ final class OrderController {
             OrderEvents events,
             Readings readings,
             Audit audit,
-            @Value("${highwater.console.trace-url:}") String traceUrl) {
+            ConsoleSettings settings) {
         this.orders = orders;
         this.sagas = sagas;
         this.notifications = notifications;
         this.events = events;
         this.readings = readings;
         this.audit = audit;
-        this.traceUrl = traceUrl;
+        this.traceUrl = settings.traceUrl();
     }
 
     @GetMapping("/orders/{id}")
-    ModelAndView show(@RequestAttribute Operator operator, @PathVariable UUID id) {
+    ModelAndView show(Operator operator, @PathVariable UUID id) {
         var itsSagas = readings.start(() -> sagas.ofOrder(operator, id), "sagas", id);
         var told = readings.start(() -> notifications.ofOrder(operator, id), "notifications", id);
         var order = readings.start(() -> orders.get(operator, id), "order", id).required();
@@ -81,7 +80,7 @@ final class OrderController {
     }
 
     @PostMapping("/orders/{id}/return")
-    String sendBack(@RequestAttribute Operator operator, @PathVariable UUID id, @RequestParam String reason) {
+    String sendBack(Operator operator, @PathVariable UUID id, @RequestParam String reason) {
         var why = new Reason(reason);
         orders.sendBack(operator, id);
         audit.record(operator, "Returned order " + id, why);

@@ -26,16 +26,7 @@ import org.springframework.util.ConcurrentLruCache;
 /// order on. For the orders that are being watched, each read goes on where the last one ended.
 @Component
 final class OrderEvents {
-    private static final List<String> TOPICS = Stream.of(
-                    "orders_events",
-                    "order_commands",
-                    "inventory_commands",
-                    "payment_commands",
-                    "saga_replies",
-                    "inventory_events",
-                    "payment_events",
-                    "notifications_dlq",
-                    "notifications_parked")
+    private static final List<String> TOPICS = io.highwater.contracts.Topics.all().stream()
             .flatMap(topic -> Stream.of(topic, topic + DeadLetterTopics.SUFFIX))
             .toList();
     private static final int WATCHED_ORDERS = 16;

@@ -7,7 +7,6 @@ import java.util.Map;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -26,7 +25,7 @@ final class OrdersController {
 
     @GetMapping({"/", "/orders"})
     ModelAndView list(
-            @RequestAttribute Operator operator,
+            Operator operator,
             @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "") String cursor) {
         String text = q.strip();
@@ -35,7 +34,7 @@ final class OrdersController {
     }
 
     @PostMapping("/orders")
-    String place(@RequestAttribute Operator operator, @RequestParam String userId, @RequestParam String sku) {
+    String place(Operator operator, @RequestParam String userId, @RequestParam String sku) {
         return "redirect:/orders/" + orders.place(operator, userId, sku).orderId();
     }
 }

@@ -1,0 +1,69 @@
+package io.highwater.console.access;
+
+import io.highwater.rest.OnlyWithTokens;
+import jakarta.servlet.DispatcherType;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
+import org.springframework.security.config.http.SessionCreationPolicy;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.web.servlet.ViewResolver;
+
+/// On a platform with tokens, every page needs one with the scope `operator`. The console is a resource server with
+/// the settings of the services. It has no sessions: each request brings its token.
+@Configuration(proxyBeanMethods = false)
+@Conditional(OnlyWithTokens.class)
+class SecurityConfiguration {
+    /// Outside the chain of [#pages], so that an expired cookie does not take the style from the form.
+    @Bean
+    @Order(1)
+    SecurityFilterChain open(HttpSecurity http) {
+        return http.securityMatcher("/assets/**", "/actuator/health/**")
+                .csrf(AbstractHttpConfigurer::disable)
+                .build();
+    }
+
+    @Bean
+    @Order(2)
+    SecurityFilterChain pages(HttpSecurity http, JwtDecoder tokens, @Qualifier("viewResolver") ViewResolver views) {
+        var form = new SignInForm(views);
+        return http.authorizeHttpRequests(routes -> routes.dispatcherTypeMatchers(DispatcherType.ERROR)
+                        .permitAll()
+                        .anyRequest()
+                        .hasAuthority("SCOPE_operator"))
+                .oauth2ResourceServer(server -> server.bearerTokenResolver(BrowserToken::of)
+                        .jwt(jwt -> jwt.decoder(token -> decode(tokens, token)))
+                        .withObjectPostProcessor(form))
+                .exceptionHandling(
+                        errors -> errors.authenticationEntryPoint(form).accessDeniedHandler(form))
+                .logout(logout -> logout.logoutRequestMatcher(
+                                PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-out"))
+                        .deleteCookies(BrowserToken.COOKIE)
+                        .logoutSuccessHandler(
+                                (_, response, _) -> response.sendRedirect("/", HttpStatus.SEE_OTHER.value())))
+                .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
+                // BrowserGuard refuses the forms of other sites, also where there is no login.
+                .csrf(AbstractHttpConfigurer::disable)
+                .build();
+    }
+
+    /// Spring Security takes an issuer that is down at the first token for a defect.
+    private static Jwt decode(JwtDecoder tokens, String token) {
+        try {
+            return tokens.decode(token);
+        } catch (JwtDecoderInitializationException e) {
+            throw new JwtException("the issuer does not answer", e);
+        }
+    }
+}

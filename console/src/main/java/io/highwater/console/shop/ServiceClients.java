@@ -1,0 +1,102 @@
+package io.highwater.console.shop;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.console.settings.ConsoleSettings;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
+import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.service.invoker.HttpExchangeAdapter;
+import org.springframework.web.service.invoker.HttpExchangeAdapterDecorator;
+import org.springframework.web.service.invoker.HttpRequestValues;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Implements the interfaces of the services. A call is made in the name of the [Operator] among its arguments. Every
+/// failure is a [ProblemException] that names the service.
+@Configuration(proxyBeanMethods = false)
+class ServiceClients {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+    @Bean
+    Orders orderService(ConsoleSettings settings) {
+        return client(Orders.class, "order-service", settings.orderService());
+    }
+
+    @Bean
+    Sagas.Api sagaOrchestrator(ConsoleSettings settings) {
+        return client(Sagas.Api.class, "saga-orchestrator", settings.sagaOrchestrator());
+    }
+
+    @Bean
+    Notifications.Api notificationService(ConsoleSettings settings) {
+        return client(Notifications.Api.class, "notification-service", settings.notificationService());
+    }
+
+    private static <T> T client(Class<T> api, String service, String url) {
+        var connections = new SimpleClientHttpRequestFactory();
+        connections.setConnectTimeout(CONNECT_TIMEOUT);
+        connections.setReadTimeout(READ_TIMEOUT);
+        var rest = RestClient.builder().baseUrl(url).requestFactory(connections).build();
+        return HttpServiceProxyFactory.builderFor(new NamedFailures(service, RestClientAdapter.create(rest)))
+                .customArgumentResolver(ServiceClients::addToken)
+                .build()
+                .createClient(api);
+    }
+
+    private static boolean addToken(
+            @Nullable Object argument, MethodParameter parameter, HttpRequestValues.Builder request) {
+        if (argument instanceof Operator operator && operator.isSignedIn()) {
+            request.addHeader(HttpHeaders.AUTHORIZATION, "Bearer " + operator.token());
+        }
+        return parameter.getParameterType() == Operator.class;
+    }
+
+    private static final class NamedFailures extends HttpExchangeAdapterDecorator {
+        private final String service;
+
+        NamedFailures(String service, HttpExchangeAdapter calls) {
+            super(calls);
+            this.service = service;
+        }
+
+        @Override
+        public <T> T exchangeForBody(HttpRequestValues request, ParameterizedTypeReference<T> type) {
+            try {
+                return Optional.ofNullable(super.exchangeForBody(request, type)).orElseThrow(this::silence);
+            } catch (RestClientResponseException e) {
+                throw new ProblemException(e.getStatusCode(), "%s answers: %s".formatted(service, detail(e)));
+            } catch (RestClientException _) {
+                throw silence();
+            }
+        }
+
+        private ProblemException silence() {
+            return ProblemException.unavailable(service + " does not answer.");
+        }
+
+        private static String detail(RestClientResponseException refusal) {
+            String status = refusal.getStatusCode().toString();
+            try {
+                return JsonMapper.shared()
+                        .readTree(refusal.getResponseBodyAsByteArray())
+                        .path("detail")
+                        .asString(status);
+            } catch (JacksonException _) {
+                return status;
+            }
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.highwater.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.HttpCookie;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/// The console with tokens, over HTTP. One small server stands in for the issuer and for the order service.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SignInIT {
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+    private RSAKey key;
+    private HttpServer others;
+    private ConfigurableApplicationContext console;
+
+    @BeforeAll
+    void start() throws Exception {
+        key = new RSAKeyGenerator(2048).generate();
+        others = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        String url = "http://127.0.0.1:" + others.getAddress().getPort();
+        others.createContext("/keys", call -> answer(call, 200, new JWKSet(key).toString()));
+        others.createContext("/orders", call -> {
+            calls.add(call.getRequestURI() + " " + call.getRequestHeaders().getFirst("Authorization"));
+            answer(call, 409, "{\"detail\": \"not <now>\"}");
+        });
+        others.start();
+        console = SpringApplication.run(
+                ConsoleApplication.class,
+                "--server.port=0",
+                "--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=" + url + "/keys",
+                "--highwater.console.order-service=" + url);
+    }
+
+    @AfterAll
+    void stop() {
+        console.close();
+        others.stop(0);
+        http.close();
+    }
+
+    @Test
+    void aVisitorGetsTheFormWhichLeadsBackToThePage() throws Exception {
+        var form = send(request("/cluster/topics"));
+
+        assertThat(form.statusCode()).isEqualTo(401);
+        assertThat(form.body())
+                .contains("name=\"target\" value=\"/cluster/topics\"")
+                .doesNotContain("malformed");
+        assertThat(form.headers().map()).containsKey("content-security-policy").doesNotContainKey("set-cookie");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/break, /break", "//other.test, /"})
+    void anOperatorGetsACookieAndOneOfTheConsolesPages(String target, String location) throws Exception {
+        String token = token("olga", "operator");
+
+        var answer = send(post("/sign-in", "token=" + token.replace(".", ".%0A") + "&target=" + target)
+                .header("Cookie", "highwater_token=old"));
+
+        assertThat(answer.statusCode()).isEqualTo(303);
+        assertThat(answer.headers().firstValue("Location")).hasValue(location);
+        assertThat(answer.headers().allValues("Set-Cookie"))
+                .containsExactly("highwater_token=" + token + "; Path=/; HttpOnly; SameSite=Lax");
+    }
+
+    @Test
+    void aTokenThatIsRefusedIsNotKeptAndTheFormSaysWhy() throws Exception {
+        assertRefused(token("alice", "customer"), 403, "lacks the scope");
+        assertRefused("a.b.c", 401, "is malformed");
+        assertRefused(token("o".repeat(4_000), "operator"), 400, "may have 4000 characters");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cookie, highwater_token=, a%2Bb%26c", "Authorization, 'Bearer ', %7Bid%7D"})
+    void aServiceIsCalledWithTheOperatorsTokenAndItsRefusalIsShown(String header, String prefix, String user)
+            throws Exception {
+        String token = token("olga", "operator");
+
+        var page = send(request("/orders?q=" + user).header(header, prefix + token));
+
+        assertThat(calls.poll(10, TimeUnit.SECONDS))
+                .isEqualTo("/orders?userId=" + user + "&cursor=&limit=20 Bearer " + token);
+        assertThat(page.body()).contains("olga", "order-service answers: not &lt;now&gt;");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/assets/console.css", "/actuator/health", "/actuator/health/readiness"})
+    void styleAndHealthNeedNoValidToken(String path) throws Exception {
+        assertThat(send(request(path).header("Cookie", "highwater_token=old")).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void onlyTheConsolesOwnPagesSignOut() throws Exception {
+        var foreign = send(post("/sign-out", "").header("Sec-Fetch-Site", "cross-site"));
+        var own = send(post("/sign-out", "").header("Cookie", "highwater_token=old"));
+
+        assertThat(foreign.statusCode()).isEqualTo(403);
+        assertThat(own.statusCode()).isEqualTo(303);
+        assertThat(HttpCookie.parse(own.headers().firstValue("Set-Cookie").orElseThrow()))
+                .singleElement()
+                .returns("highwater_token", HttpCookie::getName)
+                .returns("/", HttpCookie::getPath)
+                .returns(true, HttpCookie::hasExpired);
+    }
+
+    private void assertRefused(String token, int status, String problem) throws Exception {
+        var form = send(post("/sign-in", "target=/break&token=" + token));
+
+        assertThat(form.statusCode()).isEqualTo(status);
+        assertThat(form.body()).contains(problem, "value=\"/break\"").doesNotContain("/sign-out");
+        assertThat(form.headers().map()).doesNotContainKey("set-cookie");
+    }
+
+    private String token(String user, String scope) throws JOSEException {
+        var token = new SignedJWT(
+                new JWSHeader(JWSAlgorithm.RS256),
+                new JWTClaimsSet.Builder().subject(user).claim("scope", scope).build());
+        token.sign(new RSASSASigner(key));
+        return token.serialize();
+    }
+
+    private HttpRequest.Builder post(String path, String form) {
+        return request(path)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:" + console.getEnvironment().getProperty("local.server.port") + path));
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static void answer(HttpExchange call, int status, String json) throws IOException {
+        try (call) {
+            call.getResponseHeaders().set("Content-Type", "application/json");
+            call.sendResponseHeaders(status, 0);
+            call.getResponseBody().write(json.getBytes(UTF_8));
+        }
+    }
+}
