@@ -1,45 +1,61 @@
 package io.highwater.insights.query;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.streams.state.HostInfo;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
 /// The other instances. Thread-safe.
 final class Peers {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final Api api = client();
 
-    /// Empty when the instance is away, or does not have the partitions at the moment.
+    interface Api {
+        @PostExchange
+        Optional<Share> share(
+                URI peer, @RequestBody ShareRequest question, @RequestHeader Optional<String> authorization);
+    }
+
+    /// Empty when the instance is down, or does not have the partitions at the moment.
     ///
-    /// @param authorization the header of the caller, so that the other instance checks the same rights
+    /// @param authorization the header of the caller, so that the other instance checks the same token
     Optional<Share> ask(HostInfo peer, ShareRequest question, Optional<String> authorization)
             throws InterruptedException {
         try {
-            var request = HttpRequest.newBuilder(
-                            new URI("http", null, peer.host(), peer.port(), ShareRequest.PATH, null, null))
-                    .timeout(TIMEOUT)
-                    .header("Content-Type", "application/json")
-                    .POST(BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(question)));
-            authorization.ifPresent(value -> request.header("Authorization", value));
-            var response = http.send(request.build(), BodyHandlers.ofByteArray());
-            return response.statusCode() == 200
-                    ? Optional.of(JsonMapper.shared().readValue(response.body(), Share.class))
-                    : Optional.empty();
-        } catch (IOException | URISyntaxException | JacksonException _) {
+            var address = new URI("http", null, peer.host(), peer.port(), ShareRequest.PATH, null, null);
+            return api.share(address, question, authorization);
+        } catch (RestClientException | URISyntaxException _) {
+            // The client reports an interrupt as a failed call.
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             return Optional.empty();
         }
+    }
+
+    private static Api client() {
+        var connections = new JdkClientHttpRequestFactory(
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .connectTimeout(TIMEOUT)
+                        .build(),
+                new VirtualThreadTaskExecutor());
+        connections.setReadTimeout(TIMEOUT);
+        var rest = RestClient.builder().requestFactory(connections).build();
+        return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(rest))
+                .build()
+                .createClient(Api.class);
     }
 }
