@@ -16,6 +16,8 @@
     <!-- The profiles below add the binaries for the operating system of the build. -->
     <xz.version>1.10</xz.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <!-- That of Spring Security, which checks the tokens. -->
+    <nimbus.version>10.9.1</nimbus.version>
   </properties>
 
   <dependencies>
@@ -29,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>event-contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>apache-kafka-testing</artifactId>
       <scope>test</scope>
     </dependency>
@@ -36,6 +42,11 @@
       <groupId>io.highwater</groupId>
       <artifactId>broker-server</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <version>${nimbus.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

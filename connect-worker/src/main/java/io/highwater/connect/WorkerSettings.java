@@ -1,5 +1,6 @@
 package io.highwater.connect;
 
+import io.highwater.contracts.Topics;
 import io.highwater.files.PropertiesFile;
 import io.highwater.kafka.AccessSettings;
 import java.io.IOException;
@@ -69,6 +70,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
     /// The configuration of each connector, by its name.
     Map<String, Map<String, String>> connectors() throws IOException {
         Map<String, String> sink = resource("shipped-orders");
+        sink.put("topics", Topics.ORDERS_EVENTS);
         sink.put(
                 "directory",
                 Path.of(environment.getOrDefault("HIGHWATER_CONNECT_DATA_DIRECTORY", "data/connect"), "shipped-orders")

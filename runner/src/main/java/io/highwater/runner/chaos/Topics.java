@@ -1,5 +1,7 @@
 package io.highwater.runner.chaos;
 
+import static io.highwater.contracts.Topics.ORDERS_EVENTS;
+
 import io.highwater.kafka.Backlog;
 import io.highwater.runner.platform.PlatformException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,6 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /// The platform's topics, read to check the result of a run.
 final class Topics {
-    private static final String ORDERS = "orders_events";
 
     private final Map<String, Object> cluster;
 
@@ -41,7 +42,7 @@ final class Topics {
         settings.put("value.deserializer", ByteArrayDeserializer.class);
         settings.put("isolation.level", "read_committed");
         try (var consumer = new KafkaConsumer<byte[], byte[]>(settings)) {
-            var partitions = consumer.partitionsFor(ORDERS).stream()
+            var partitions = consumer.partitionsFor(ORDERS_EVENTS).stream()
                     .map(info -> new TopicPartition(info.topic(), info.partition()))
                     .toList();
             consumer.assign(partitions);

@@ -1,5 +1,6 @@
 package io.highwater.runner.command;
 
+import io.highwater.contracts.Topics;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.redrive.Redrive;
 import picocli.CommandLine.Command;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
             ""
         })
 final class RedriveCommand extends PlatformCommand {
-    @Parameters(paramLabel = "TOPIC", description = "Such as orders_events.")
+    @Parameters(paramLabel = "TOPIC", description = "Such as " + Topics.ORDERS_EVENTS + ".")
     private String topic = "";
 
     @Option(

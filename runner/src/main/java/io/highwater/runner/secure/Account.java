@@ -1,5 +1,6 @@
 package io.highwater.runner.secure;
 
+import io.highwater.contracts.Topics;
 import io.highwater.kafka.redrive.DeadLetterTopics;
 import io.highwater.runner.platform.Ports;
 import java.util.ArrayList;
@@ -22,28 +23,31 @@ import org.apache.kafka.common.resource.ResourceType;
 /// @param reads    the topics that it consumes; it may write their dead letters
 /// @param declares the topics of its outbox; it may create them, and only the relay may write them
 record Account(String part, String role, List<String> reads, List<String> declares) {
-    private static final List<String> OF_NOTIFICATIONS = List.of("notifications_dlq", "notifications_parked");
+    private static final List<String> OF_NOTIFICATIONS = List.of(Topics.NOTIFICATIONS_DLQ, Topics.NOTIFICATIONS_PARKED);
 
     static final List<Account> ALL = List.of(
-            new Account(Ports.ORDER, "orders", List.of("order_commands"), List.of("orders_events")),
+            new Account(Ports.ORDER, "orders", List.of(Topics.ORDER_COMMANDS), List.of(Topics.ORDERS_EVENTS)),
             new Account(
                     Ports.INVENTORY,
                     "inventory",
-                    List.of("inventory_commands", "orders_events"),
-                    List.of("inventory_events", "saga_replies")),
+                    List.of(Topics.INVENTORY_COMMANDS, Topics.ORDERS_EVENTS),
+                    List.of(Topics.INVENTORY_EVENTS, Topics.SAGA_REPLIES)),
             new Account(
-                    Ports.PAYMENT, "payments", List.of("payment_commands"), List.of("payment_events", "saga_replies")),
+                    Ports.PAYMENT,
+                    "payments",
+                    List.of(Topics.PAYMENT_COMMANDS),
+                    List.of(Topics.PAYMENT_EVENTS, Topics.SAGA_REPLIES)),
             new Account(
                     Ports.SAGA,
                     "sagas",
-                    List.of("orders_events", "saga_replies"),
-                    List.of("order_commands", "inventory_commands", "payment_commands")),
-            new Account(Ports.NOTIFICATION, "notifications", List.of("orders_events"), OF_NOTIFICATIONS),
-            new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of("notifications_dlq"), OF_NOTIFICATIONS),
+                    List.of(Topics.ORDERS_EVENTS, Topics.SAGA_REPLIES),
+                    List.of(Topics.ORDER_COMMANDS, Topics.INVENTORY_COMMANDS, Topics.PAYMENT_COMMANDS)),
+            new Account(Ports.NOTIFICATION, "notifications", List.of(Topics.ORDERS_EVENTS), OF_NOTIFICATIONS),
+            new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of(Topics.NOTIFICATIONS_DLQ), OF_NOTIFICATIONS),
             new Account(Ports.RELAY, "relay", List.of(), List.of("outbox_quarantine", "__outbox_positions")),
             new Account(Ports.CONSOLE, "", List.of(), List.of()),
-            new Account(Ports.INSIGHTS, "", List.of("orders_events"), List.of()),
-            new Account(Ports.CONNECT, "relay", List.of("orders_events"), List.of()));
+            new Account(Ports.INSIGHTS, "", List.of(Topics.ORDERS_EVENTS), List.of()),
+            new Account(Ports.CONNECT, "relay", List.of(Topics.ORDERS_EVENTS), List.of()));
 
     /// Kafka Streams and Kafka Connect name their topics, groups and transactions themselves, with these prefixes.
     private static final Map<String, String> PREFIXES =
@@ -66,7 +70,7 @@ record Account(String part, String role, List<String> reads, List<String> declar
         declares.forEach(topic -> acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.DESCRIBE)));
         for (String topic : reads) {
             acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.READ));
-            acls.addAll(onTopic(topic + "-dlt", AclOperation.CREATE, AclOperation.WRITE));
+            acls.addAll(onTopic(topic + DeadLetterTopics.SUFFIX, AclOperation.CREATE, AclOperation.WRITE));
             acls.add(allow(new ResourcePattern(ResourceType.GROUP, part, PatternType.LITERAL), AclOperation.READ));
         }
         if (PREFIXES.containsKey(part)) {

@@ -2,21 +2,26 @@ package io.highwater.runner.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
-import java.security.Signature;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Map;
+import java.util.Date;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Signs JWTs for a platform that has no identity provider.
 public record Tokens(Secrets secrets) {
@@ -46,24 +51,22 @@ public record Tokens(Secrets secrets) {
     /// @param scope `operator` or `customer`
     public String issue(String user, String scope, Duration lifetime) {
         Instant now = Instant.now();
-        String content = json(Map.of("alg", "RS256", "typ", "JWT")) + "."
-                + json(Map.of(
-                        "sub",
-                        user,
-                        "scope",
-                        scope,
-                        "aud",
-                        AUDIENCE,
-                        "iat",
-                        now.getEpochSecond(),
-                        "exp",
-                        now.plus(lifetime).getEpochSecond()));
+        var claims = new JWTClaimsSet.Builder()
+                .subject(user)
+                .claim("scope", scope)
+                .audience(AUDIENCE)
+                .issueTime(Date.from(now))
+                .expirationTime(Date.from(now.plus(lifetime)))
+                .build();
+        var token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.RS256)
+                        .type(JOSEObjectType.JWT)
+                        .build(),
+                claims);
         try {
-            var signature = Signature.getInstance("SHA256withRSA");
-            signature.initSign(key());
-            signature.update(content.getBytes(UTF_8));
-            return content + "." + base64(signature.sign());
-        } catch (GeneralSecurityException e) {
+            token.sign(new RSASSASigner(key()));
+            return token.serialize();
+        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
             throw unusable(e);
         }
     }
@@ -97,18 +100,10 @@ public record Tokens(Secrets secrets) {
         return (RSAPrivateCrtKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(encoded));
     }
 
-    private PlatformException unusable(GeneralSecurityException cause) {
+    private PlatformException unusable(Exception cause) {
         return new PlatformException(
-                "%s is no RSA key. Remove it, and the next start makes a new one"
+                "%s is no RSA key of 2048 bits or more. Remove it, and the next start makes a new one"
                         .formatted(secrets.folder().resolve(KEY)),
                 cause);
-    }
-
-    private static String json(Map<String, ?> fields) {
-        return base64(JsonMapper.shared().writeValueAsBytes(fields));
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }
