@@ -28,7 +28,7 @@ x-confined: &confined
   logging: *logs
   stop_grace_period: 30s
 
-# The profile `secure` fills a volume of secrets for each part. A part whose volume is empty runs without logins.
+# The profile `secure` fills a volume of secrets for each process. One whose volume is empty runs without logins.
 x-after-secrets: &after-secrets
   secrets: {condition: service_completed_successfully, required: false}
 

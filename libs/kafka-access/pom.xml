@@ -10,7 +10,7 @@
 
   <artifactId>kafka-access</artifactId>
   <name>Highwater :: Kafka Access</name>
-  <description>How every part gets to its Kafka cluster, and what it says when it does not</description>
+  <description>How every process gets to its Kafka cluster, and what it says when it does not</description>
 
   <dependencies>
     <dependency>

@@ -38,7 +38,7 @@ async function load(url, options) {
     const page = new DOMParser().parseFromString(await response.text(), 'text/html');
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
     if (number !== loads) return; // A slow answer must not undo a newer one.
-    if (page.querySelector(LATE)) say('A part is slow to answer. Some of this page may be out of date.');
+    if (page.querySelector(LATE)) say('A source is slow to answer. Some of this page may be out of date.');
     localize(page);
     morph(main, page.querySelector('main'));
   } catch {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// The files of this module, completed from the environment.
 ///
-/// @param secrets what a secured platform has written for this part
+/// @param secrets what a secured platform has written for this process
 record WorkerSettings(Map<String, String> environment, Map<String, String> secrets) {
     private static final String SECRETS = "HIGHWATER_CONNECT_SECRETS";
     private static final String DATABASE_PASSWORD = "highwater.relay.password";

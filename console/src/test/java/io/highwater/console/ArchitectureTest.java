@@ -20,7 +20,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule SOURCES_DO_NOT_KNOW_EACH_OTHER =
-            slices().matching("..console.(shop|kafka|parts)..").should().notDependOnEachOther();
+            slices().matching("..console.(shop|kafka|processes)..").should().notDependOnEachOther();
 
     @ArchTest
     static final ArchRule NOTHING_KNOWS_THE_PAGES = noClasses()

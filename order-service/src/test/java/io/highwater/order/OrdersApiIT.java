@@ -27,7 +27,7 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The REST side, with a real database and no broker: orders are taken while it is away.
+/// The REST side, with a real database and no broker: orders are taken while it is down.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
 class OrdersApiIT {
     static {

@@ -197,9 +197,10 @@ class AccessIT {
         String[] passwords = PropertiesFile.read(secrets.folder().resolve("passwords.properties"))
                 .values()
                 .toArray(String[]::new);
-        for (String part : directory.parts()) {
-            assertThat(platform.log(part)).as(part).doesNotContain(passwords);
-            assertThat(directory.process(part).orElseThrow().info().toString()).doesNotContain(passwords);
+        for (String process : directory.processes()) {
+            assertThat(platform.log(process)).as(process).doesNotContain(passwords);
+            assertThat(directory.handle(process).orElseThrow().info().toString())
+                    .doesNotContain(passwords);
         }
         try (var files = Files.walk(secrets.folder())) {
             for (Path file : files.toList()) {

@@ -2,7 +2,7 @@ package io.highwater.system;
 
 import java.util.Map;
 
-/// Highwater's own, three of them as usual: parts of the platform.
+/// Highwater's own, three of them as usual: processes of the platform.
 record BundledBrokers() implements Cluster {
     @Override
     public String name() {

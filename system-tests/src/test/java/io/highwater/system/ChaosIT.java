@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Every part is killed while orders come, and some are restarted or paused. `-Dchaos.seed=N` does it in another
+/// Every process is killed while orders come, and some are restarted or paused. `-Dchaos.seed=N` does it in another
 /// order.
 @ExtendWith(PlatformLifecycle.class)
 class ChaosIT {
@@ -24,8 +24,8 @@ class ChaosIT {
     private final Platform platform = Platform.running().secured();
 
     @Test
-    void everyPromiseIsKeptThoughEveryPartIsKilled() throws Exception {
-        var parts = platform.directory().parts();
+    void everyPromiseIsKeptThoughEveryProcessIsKilled() throws Exception {
+        var processes = platform.directory().processes();
         var said = new ByteArrayOutputStream();
         int exitCode;
         try (var out = new PrintStream(said, true, StandardCharsets.UTF_8);
@@ -49,11 +49,12 @@ class ChaosIT {
         var report = said.toString(StandardCharsets.UTF_8);
         System.out.println(report);
         assertThat(exitCode).as(report).isZero();
-        assertThat(parts)
+        assertThat(processes)
                 .contains("postgres", "redis")
-                .filteredOn(part -> !part.equals(Ports.CONSOLE))
-                .allSatisfy(part ->
-                        assertThat(report).as("%s was killed", part).containsPattern("(?m)^%s +[1-9]".formatted(part)));
+                .filteredOn(process -> !process.equals(Ports.CONSOLE))
+                .allSatisfy(process -> assertThat(report)
+                        .as("%s was killed", process)
+                        .containsPattern("(?m)^%s +[1-9]".formatted(process)));
         assertThat(report).as("every order was decided in time").doesNotContain("TIMED_OUT");
         new Insights(platform).assertAgreeWithTheOrderDatabase();
     }

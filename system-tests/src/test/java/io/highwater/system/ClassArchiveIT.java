@@ -26,7 +26,7 @@ class ClassArchiveIT {
     @ParameterizedTest
     @ValueSource(strings = {Ports.ORDER, Ports.SAGA, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
     void afterARestartTheServicesWithADatabaseShareOneArchive(String service) throws IOException {
-        long pid = platform.directory().process(service).orElseThrow().pid();
+        long pid = platform.directory().handle(service).orElseThrow().pid();
 
         assertThat(Files.readAllLines(Path.of("/proc", Long.toString(pid), "maps")))
                 .anyMatch(mapping -> mapping.matches(".*/class-archives/order-service\\.\\w+\\.jsa"));

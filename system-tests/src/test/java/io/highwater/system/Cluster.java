@@ -10,7 +10,7 @@ interface Cluster extends AutoCloseable {
     /// For the runner's environment; `HIGHWATER_BOOTSTRAP_SERVERS` is all the difference.
     Map<String, String> environment();
 
-    /// kill -9 of each node that is not a part of the platform, one after the other. Each is started
+    /// kill -9 of each node that is not a process of the platform, one after the other. Each is started
     /// again.
     default void killNodes() {}
 

@@ -205,7 +205,7 @@ class ConsoleIT {
     }
 
     @Test
-    void anApiThatIsAwayCostsOnlyItsSection() throws Exception {
+    void anApiThatIsDownCostsOnlyItsSection() throws Exception {
         String order = shop.place("alice", "book", 1);
         try (var _ = frozen(Ports.NOTIFICATION)) {
             page.navigate("/orders/" + order);
@@ -220,12 +220,12 @@ class ConsoleIT {
     void aBrokerIsKilledAndComesBack() {
         assumeTrue(platform.directory().ports().isBrokerBundled(), "needs the bundled brokers");
         page.navigate("/break");
-        Locator broker = page.locator("#part-broker-2");
+        Locator broker = page.locator("#process-broker-2");
 
         broker.getByText("Keep down").click();
         try {
             assertThat(page.locator("#brokers-up")).hasText("2 of 3");
-            assertThat(page.locator("#shortages")).containsText("Broker 2 is away");
+            assertThat(page.locator("#shortages")).containsText("Broker 2 is down");
             browser.inspect(page, "break");
         } finally {
             broker.locator("button:text-is('Start')").click();
@@ -300,7 +300,7 @@ class ConsoleIT {
 
     @Test
     void onlyOperatorsActAndOnlyFromTheConsole() {
-        long pid = platform.directory().process(Ports.REDIS).orElseThrow().pid();
+        long pid = platform.directory().handle(Ports.REDIS).orElseThrow().pid();
         var kill = RequestOptions.create().setForm(FormData.create().set("pid", String.valueOf(pid)));
         try (Page customer = signIn("alice", "customer")) {
             assertThat(customer.locator(".problem")).containsText("lacks the scope 'operator'");
@@ -319,8 +319,7 @@ class ConsoleIT {
         assertThat(page.request().post("/break/redis/kill?pid=0").status()).isEqualTo(409);
         assertThat(page.request().post("/attention/notifications?reason=+").status())
                 .isEqualTo(400);
-        assertThat(platform.directory().process(Ports.REDIS).orElseThrow().pid())
-                .isEqualTo(pid);
+        assertThat(platform.directory().handle(Ports.REDIS).orElseThrow().pid()).isEqualTo(pid);
     }
 
     private KafkaProducer<byte[], byte[]> producer() {
@@ -351,9 +350,9 @@ class ConsoleIT {
     }
 
     /// Unlike a killed service, it is back at once.
-    private AutoCloseable frozen(String part) {
-        ProcessHandle process = platform.directory().process(part).orElseThrow();
-        Signals.send("STOP", process);
-        return () -> Signals.send("CONT", process);
+    private AutoCloseable frozen(String process) {
+        ProcessHandle handle = platform.directory().handle(process).orElseThrow();
+        Signals.send("STOP", handle);
+        return () -> Signals.send("CONT", handle);
     }
 }

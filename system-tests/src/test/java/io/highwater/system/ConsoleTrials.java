@@ -92,7 +92,7 @@ class ConsoleTrials {
     }
 
     private void printMemory(String when) throws IOException {
-        long pid = platform.directory().process(Ports.CONSOLE).orElseThrow().pid();
+        long pid = platform.directory().handle(Ports.CONSOLE).orElseThrow().pid();
         var lines = Files.readAllLines(Path.of("/proc/" + pid + "/status"));
         System.out.println(when + ": "
                 + lines.stream().filter(line -> line.matches("Vm(RSS|HWM).*")).toList());

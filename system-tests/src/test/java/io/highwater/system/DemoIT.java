@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// What a new user sees first.
 @ExtendWith(PlatformLifecycle.class)
 class DemoIT {
-    /// This machine as well, but not where the parts listen.
+    /// This machine as well, but not where the processes listen.
     private static final String ANOTHER_ADDRESS = "127.0.0.2";
 
     private final Platform platform = Platform.running();
@@ -44,15 +44,15 @@ class DemoIT {
     }
 
     @Test
-    void everyPartListensOnTheLoopbackAddressOnly() {
+    void everyProcessListensOnTheLoopbackAddressOnly() {
         var ports = platform.directory().ports();
 
         assertThat(ports.byName())
                 .isNotEmpty()
-                .allSatisfy(
-                        (part, port) -> assertThatThrownBy(() -> connect(new InetSocketAddress(ANOTHER_ADDRESS, port)))
-                                .as("%s on port %s", part, port)
-                                .isInstanceOf(IOException.class));
+                .allSatisfy((process, port) -> assertThatThrownBy(
+                                () -> connect(new InetSocketAddress(ANOTHER_ADDRESS, port)))
+                        .as("%s on port %s", process, port)
+                        .isInstanceOf(IOException.class));
     }
 
     private static void connect(InetSocketAddress address) throws IOException {

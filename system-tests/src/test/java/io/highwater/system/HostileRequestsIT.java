@@ -46,7 +46,7 @@ class HostileRequestsIT {
                 "notification-service"
             })
     void everyRequestIsAnswered(String service) throws IOException, InterruptedException {
-        long process = directory.process(service).orElseThrow().pid();
+        long process = directory.handle(service).orElseThrow().pid();
         String address = "http://127.0.0.1:" + directory.ports().of(service);
         var description = JsonMapper.shared()
                 .readTree(http.send(
@@ -67,7 +67,7 @@ class HostileRequestsIT {
             }
         }
 
-        assertThat(directory.process(service))
+        assertThat(directory.handle(service))
                 .hasValueSatisfying(now -> assertThat(now.pid()).isEqualTo(process));
         assertThat(usedHeap(process)).isLessThan(heapBefore + MARGIN);
     }

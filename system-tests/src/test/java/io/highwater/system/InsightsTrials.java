@@ -98,11 +98,11 @@ class InsightsTrials {
     @Test
     @Order(3)
     void speedOfARebuild() throws Exception {
-        List<String> others = platform.directory().parts().stream()
-                .filter(part -> part.matches("inventory.*|saga.*|notification-service|connect.*"))
+        List<String> others = platform.directory().processes().stream()
+                .filter(process -> process.matches("inventory.*|saga.*|notification-service|connect.*"))
                 .toList();
-        others.forEach(
-                part -> Signals.send("STOP", platform.directory().process(part).orElseThrow()));
+        others.forEach(process ->
+                Signals.send("STOP", platform.directory().handle(process).orElseThrow()));
         try {
             long all = awaitPlaced(0) + writeEvents();
             awaitPlaced(all);
@@ -159,7 +159,7 @@ class InsightsTrials {
     }
 
     private long memoryMb() {
-        return Memory.of(platform.directory().process(Ports.INSIGHTS).orElseThrow());
+        return Memory.of(platform.directory().handle(Ports.INSIGHTS).orElseThrow());
     }
 
     private static long secondsSince(long beginNs) {

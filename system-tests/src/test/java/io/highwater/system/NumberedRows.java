@@ -72,7 +72,7 @@ final class NumberedRows implements AutoCloseable {
                 .toList());
     }
 
-    /// Commits the next rows in one transaction; waits while the database is away.
+    /// Commits the next rows in one transaction; waits while the database is down.
     void write(int count) {
         var created = OffsetDateTime.now(ZoneOffset.UTC);
         if (!inserts(count, created)) {
@@ -94,7 +94,7 @@ final class NumberedRows implements AutoCloseable {
                 return true;
             }
         } catch (SQLException e) {
-            assertThat(e.getSQLState()).as("the database is away: %s", e).matches("(08|57).*");
+            assertThat(e.getSQLState()).as("the database is down: %s", e).matches("(08|57).*");
             return false;
         }
     }

@@ -88,7 +88,7 @@ final class Platform implements AutoCloseable {
         return cluster;
     }
 
-    /// Client properties with every right.
+    /// Client properties of the super user.
     Map<String, Object> kafka() {
         return directory().kafkaClient(directory().ports());
     }
@@ -116,13 +116,13 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    /// With kill -9, as soon as the part runs.
-    void kill(String part) {
-        ProcessHandle process = await().atMost(Duration.ofMinutes(1))
-                .until(() -> directory().process(part), Optional::isPresent)
+    /// With kill -9, as soon as the process runs.
+    void kill(String process) {
+        ProcessHandle handle = await().atMost(Duration.ofMinutes(1))
+                .until(() -> directory().handle(process), Optional::isPresent)
                 .orElseThrow();
-        process.destroyForcibly();
-        process.onExit().join();
+        handle.destroyForcibly();
+        handle.onExit().join();
     }
 
     String databaseUrl(String name) {
@@ -212,13 +212,13 @@ final class Platform implements AutoCloseable {
                     .redirectOutput(output.toFile());
             builder.environment().putAll(cluster.environment());
             builder.environment().merge("JAVA_TOOL_OPTIONS", REGION, (given, region) -> given + " " + region);
-            Process process = builder.start();
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroyForcibly();
+            Process handle = builder.start();
+            if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                handle.destroyForcibly();
                 throw new AssertionError(
                         "still running after " + limit + ": " + command + "\n" + Files.readString(output));
             }
-            return new Result(process.exitValue(), Files.readString(output));
+            return new Result(handle.exitValue(), Files.readString(output));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

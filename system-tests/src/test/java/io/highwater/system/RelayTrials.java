@@ -28,21 +28,21 @@ class RelayTrials {
     /// Each kill comes while rows flow, after those of the kill before have arrived.
     @Test
     void everyRowArrivesOnceWhileRelayBrokersAndDatabaseAreKilled() throws Exception {
-        List<String> victims = platform.directory().parts().stream()
-                .filter(part -> part.matches("outbox-relay|postgres|broker.*"))
+        List<String> victims = platform.directory().processes().stream()
+                .filter(process -> process.matches("outbox-relay|postgres|broker.*"))
                 .toList();
         int perKill = Math.ceilDiv(ROWS, KILLS);
         try (var rows = new NumberedRows(platform)) {
             for (int kill = 0; kill < KILLS; kill++) {
                 String victim = victims.get(kill % victims.size());
-                ProcessHandle process = Awaitility.await()
+                ProcessHandle handle = Awaitility.await()
                         .atMost(Duration.ofMinutes(1))
-                        .until(() -> platform.directory().process(victim), Optional::isPresent)
+                        .until(() -> platform.directory().handle(victim), Optional::isPresent)
                         .orElseThrow();
                 var writing = CompletableFuture.runAsync(
                         () -> IntStream.range(0, perKill).forEach(_ -> rows.write(1)));
                 rows.readUntil(kill * perKill + perKill / 4, _ -> {});
-                process.destroyForcibly();
+                handle.destroyForcibly();
                 System.out.printf("kill %s: %s%n", kill + 1, victim);
                 writing.join();
             }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Every part of the platform gets through TLS, a login and rights by the settings that
+/// Every process of the platform gets through TLS, a login and ACLs by the settings that
 /// `docs/running-on-kafka.md` names.
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 class SecuredApacheKafkaIT {
@@ -43,7 +43,7 @@ class SecuredApacheKafkaIT {
     }
 
     @Test
-    void aUserWithAPasswordAndOnlyTheRightsThatAreDocumented() throws Exception {
+    void aUserWithAPasswordAndOnlyTheAclsThatAreDocumented() throws Exception {
         Map<String, String> owner = Map.of(
                 "security.protocol",
                 "SASL_SSL",

@@ -103,7 +103,7 @@ public final class Brokers {
 
     private static String cause(Partition partition, Set<Integer> up) {
         return partition.outOfSync().stream()
-                .map(id -> "Broker " + id + (up.contains(id) ? " is behind." : " is away."))
+                .map(id -> "Broker " + id + (up.contains(id) ? " is behind." : " is down."))
                 .collect(Collectors.joining(" ", "", partition.hasLeader() ? "" : " There is no leader."));
     }
 }

@@ -123,7 +123,7 @@ public final class Clients {
                 ProblemException.missing("There is no such topic.");
             case AuthorizationException _ ->
                 new ProblemException(
-                        HttpStatus.FORBIDDEN, "The console's Kafka user lacks a right: " + cause.getMessage());
+                        HttpStatus.FORBIDDEN, "The console's Kafka user lacks an ACL: " + cause.getMessage());
             case TimeoutException _ ->
                 ProblemException.unavailable("The cluster at %s does not answer in time.".formatted(servers));
             default ->

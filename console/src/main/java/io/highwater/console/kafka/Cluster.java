@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The brokers and the state of replication at one moment.
 public record Cluster(String id, List<Broker> brokers, int topicCount, int partitionCount, List<Shortage> shortages) {
-    /// @param address "" for a broker that is away
+    /// @param address "" for a broker that is down
     /// @param behind  its replicas that are out of sync
     public record Broker(int id, String address, @Nullable String rack, long leads, long replicas, long behind) {}
 

@@ -1,4 +1,5 @@
-/// Reads from other parts with limits on time and size, so that a page shows what there is and names what is missing.
+/// Reads from other processes with limits on time and size, so that a page shows what there is and names what is
+/// missing.
 @NullMarked
 package io.highwater.console.reading;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// A saga as the orchestrator shows it.
 ///
 /// @param awaiting absent when it has ended
-/// @param detail   why it turned back, or ""
+/// @param detail   why it compensates, or ""
 public record Saga(
         UUID sagaId,
         String type,

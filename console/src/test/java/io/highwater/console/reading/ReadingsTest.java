@@ -23,9 +23,9 @@ class ReadingsTest {
     }
 
     @Test
-    void aSourceThatIsAwayFailsItsSectionAndAMissingSubjectItsPage() {
-        assertThat(failing(ProblemException.unavailable("away")).required().problem())
-                .isEqualTo("away");
+    void aSourceThatIsDownFailsItsSectionAndAMissingSubjectItsPage() {
+        assertThat(failing(ProblemException.unavailable("down")).required().problem())
+                .isEqualTo("down");
         assertThatThrownBy(failing(ProblemException.missing("unknown"))::required)
                 .hasMessage("unknown");
     }

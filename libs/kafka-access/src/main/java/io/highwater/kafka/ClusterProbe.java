@@ -20,7 +20,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/// Asks a cluster what a part will ask of it later, and puts into words what is missing. Takes some
+/// Asks a cluster what a process will ask of it later, and puts into words what is missing. Takes some
 /// seconds at most.
 public final class ClusterProbe {
     private static final int CONNECT_WITHIN_MS = 2_000;
@@ -53,12 +53,12 @@ public final class ClusterProbe {
         return complaint(true);
     }
 
-    /// The same for addresses and the login alone, for a user with the rights of one service.
+    /// The same for addresses and the login alone, for a user with the ACLs of one service.
     public Optional<String> connectionComplaint() throws InterruptedException {
         return complaint(false);
     }
 
-    private Optional<String> complaint(boolean withRights) throws InterruptedException {
+    private Optional<String> complaint(boolean withAcls) throws InterruptedException {
         List<String> unreachable = unreachable(addresses());
         if (unreachable.size() == addresses().size()) {
             return Optional.of(
@@ -68,7 +68,7 @@ public final class ClusterProbe {
         try (var admin = Admin.create(client)) {
             Optional<String> hidden =
                     hiddenNodes(admin.describeCluster().nodes().get());
-            if (hidden.isPresent() || !withRights) {
+            if (hidden.isPresent() || !withAcls) {
                 return hidden;
             }
             mayCreateTopics(admin);

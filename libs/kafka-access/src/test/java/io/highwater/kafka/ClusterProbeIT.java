@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Against one real node with users and rights: ann may do everything, bob nothing.
+/// Against one real node with users and ACLs: ann may do everything, bob nothing.
 @Timeout(60)
 class ClusterProbeIT {
     private static final Map<String, String> ANN = user("ann", "secret of ann");
@@ -52,7 +52,7 @@ class ClusterProbeIT {
     }
 
     @Test
-    void aUserWithAllRightsHasNothingToComplainOf() throws InterruptedException {
+    void aUserWithAllAclsHasNothingToComplainOf() throws InterruptedException {
         assertThat(complaint(ANN)).isEmpty();
     }
 
@@ -72,7 +72,7 @@ class ClusterProbeIT {
     }
 
     @Test
-    void aUserWithoutRightsIsToldWhatToGrant() throws InterruptedException {
+    void aUserWithoutAclsIsToldWhatToGrant() throws InterruptedException {
         assertThat(complaint(user("bob", "secret of bob")))
                 .hasValueSatisfying(text -> assertThat(text).contains("forbids", "CREATE"));
     }

@@ -134,7 +134,7 @@ class Dispatcher implements SmartLifecycle {
             var leased = takeTurn(open, rooms());
             open.clear();
             return leased > 0;
-        } catch (RuntimeException e) { // last line of defence: the database may be away, and comes back
+        } catch (RuntimeException e) { // last line of defence: the database may be down, and comes back
             tell(e);
             if (Failure.of(e) == Failure.DEFECT) {
                 open.forEach(this::storeAlone);
@@ -170,7 +170,7 @@ class Dispatcher implements SmartLifecycle {
     /// that the attempt counts as cut off.
     private boolean isGivenUp(Outcome outcome) {
         if (outcome.isTooLate(clock.instant())) {
-            outcome.stored().completeExceptionally(new TimeoutException("the database was away for too long"));
+            outcome.stored().completeExceptionally(new TimeoutException("the database was down for too long"));
         }
         return outcome.stored().isDone();
     }

@@ -26,7 +26,7 @@ class LostDeadLetters {
         this.clock = clock;
     }
 
-    /// Does nothing while the database is away; the next look will do.
+    /// Does nothing while the database is down; the next look will do.
     @Scheduled(fixedDelayString = "${highwater.notification.delivery.lost-scan:30s}")
     void takeUp() {
         try {

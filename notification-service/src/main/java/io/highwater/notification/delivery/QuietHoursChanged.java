@@ -23,7 +23,7 @@ class QuietHoursChanged {
         this.clock = clock;
     }
 
-    /// Does not throw for a database that is away: the change is stored, and the user must not be told otherwise.
+    /// Does not throw for a database that is down: the change is stored, and the user must not be told otherwise.
     @EventListener
     public void on(PreferencesChanged change) {
         try {

@@ -20,7 +20,7 @@ import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// The thread that drives the [Generations]. It waits for a cluster that is away, and says so. Thread-safe.
+/// The thread that drives the [Generations]. It waits for a cluster that is down, and says so. Thread-safe.
 @Component
 public final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);

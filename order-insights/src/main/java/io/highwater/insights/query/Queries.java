@@ -97,7 +97,7 @@ public final class Queries {
         }
         if (!missing.isEmpty()) {
             throw new UnavailableException(
-                    "partitions %s are moving, or their instance is away; here, %s".formatted(missing, view.summary()));
+                    "partitions %s are moving, or their instance is down; here, %s".formatted(missing, view.summary()));
         }
         return Answer.of(view, serving, sum, fromStandby);
     }

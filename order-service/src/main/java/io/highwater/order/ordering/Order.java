@@ -153,7 +153,7 @@ public class Order extends Aggregate<UUID> {
 
     // ---- what its customer asks for
 
-    /// Only a request: the saga may be past the point where it can turn back.
+    /// Only a request: the saga may be past the point where it can compensate.
     public Answer cancel(String reason, Instant now, UUID eventId) {
         return switch (state()) {
             case Pending _
@@ -265,7 +265,7 @@ public class Order extends Aggregate<UUID> {
         };
     }
 
-    /// The event that asks the saga to turn back.
+    /// The event that asks the saga to compensate.
     public OrderEvent eventOf(Cancellation request) {
         return new CancellationRequested(id, userId, request.reason(), request.requestedAt());
     }

@@ -25,7 +25,7 @@ public class ServeCustomer {
         this.clock = clock;
     }
 
-    /// Asks the order's saga to turn back.
+    /// Asks the order's saga to compensate.
     ///
     /// @param reason in the customer's words; may be empty
     @Transactional

@@ -21,7 +21,7 @@ public final class Chaos {
     private final int perSecond;
     private final Duration duration;
 
-    /// @param seed      decides what happens to which part, and when
+    /// @param seed      decides what happens to which process, and when
     /// @param perSecond orders a second
     public Chaos(RunDirectory directory, PrintStream out, long seed, int perSecond, Duration duration) {
         this.directory = directory;
@@ -34,16 +34,16 @@ public final class Chaos {
     /// Returns 0 only if every promise was kept.
     public int run() throws InterruptedException {
         // The console keeps no promise, and is where one watches this.
-        var parts = directory.parts().stream()
-                .filter(part -> !part.equals(Ports.CONSOLE))
+        var processes = directory.processes().stream()
+                .filter(process -> !process.equals(Ports.CONSOLE))
                 .toList();
-        if (directory.runner().isEmpty() || parts.isEmpty()) {
+        if (directory.runner().isEmpty() || processes.isEmpty()) {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));
         }
         out.printf(
-                "%s orders a second; '--seconds %s --seed %s' does the same to the same parts again: %s%n",
-                perSecond, duration.toSeconds(), seed, String.join(", ", parts));
+                "%s orders a second; '--seconds %s --seed %s' does the same to the same processes again: %s%n",
+                perSecond, duration.toSeconds(), seed, String.join(", ", processes));
         var shop = new ShopClient(Addresses.in(directory));
         var run = Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
         var customers = new Customers(shop, run);
@@ -52,7 +52,7 @@ public final class Chaos {
         promises.open();
 
         var begin = Instant.now();
-        var saboteur = new Saboteur(directory, new Disturbances(parts, seed, duration), text -> say(begin, text));
+        var saboteur = new Saboteur(directory, new Disturbances(processes, seed, duration), text -> say(begin, text));
         var orders = Thread.ofVirtual().unstarted(() -> order(customers, begin.plus(duration)));
         var failure = new AtomicReference<Throwable>();
         orders.setUncaughtExceptionHandler((_, thrown) -> failure.set(thrown));
@@ -82,9 +82,9 @@ public final class Chaos {
     private int report(Customers customers, Saboteur saboteur, Promises promises, List<Promises.Verdict> verdicts) {
         out.printf("%n%-34s %6s %9s %7s%n", "", "killed", "restarted", "paused");
         saboteur.done()
-                .forEach((part, times) -> out.printf(
+                .forEach((process, times) -> out.printf(
                         "%-34s %6s %9s %7s%n",
-                        part,
+                        process,
                         times.getOrDefault(Disturbance.Kind.KILL, 0),
                         times.getOrDefault(Disturbance.Kind.RESTART, 0),
                         times.getOrDefault(Disturbance.Kind.PAUSE, 0)));

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /// Customers of this run only, who order at a steady rate. Each asks under the same idempotency key until there is an
-/// answer, however long the shop is away.
+/// answer, however long the shop is down.
 public final class Customers {
     private static final int COUNT = 12;
     private static final long LIMIT_CENTS = 1_000_000_000;

@@ -2,11 +2,11 @@ package io.highwater.runner.chaos;
 
 import java.time.Duration;
 
-/// Something bad that happens to a part.
+/// Something bad that happens to a process.
 ///
 /// @param at    since the first order
-/// @param pause how long the part stands still; nothing unless [Kind#PAUSE]
-record Disturbance(Duration at, String part, Kind kind, Duration pause) {
+/// @param pause how long the process stands still; nothing unless [Kind#PAUSE]
+record Disturbance(Duration at, String process, Kind kind, Duration pause) {
     enum Kind {
         /// kill -9.
         KILL,
@@ -19,9 +19,9 @@ record Disturbance(Duration at, String part, Kind kind, Duration pause) {
     @Override
     public String toString() {
         return switch (kind) {
-            case KILL -> "killed " + part;
-            case RESTART -> "restarted " + part;
-            case PAUSE -> "paused %s for %s s".formatted(part, pause.toSeconds());
+            case KILL -> "killed " + process;
+            case RESTART -> "restarted " + process;
+            case PAUSE -> "paused %s for %s s".formatted(process, pause.toSeconds());
         };
     }
 }

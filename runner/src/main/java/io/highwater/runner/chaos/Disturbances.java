@@ -9,35 +9,35 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
-/// What happens to which part, and when, from one seed. In each round every part is killed once, and some are restarted
-/// or paused. Pure.
+/// What happens to which process, and when, from one seed. In each round every process is killed once, and some are
+/// restarted or paused. Pure.
 final class Disturbances {
     private static final Duration USUAL_INTERVAL = Duration.ofSeconds(9);
 
-    /// Intervals after each round, in which the last parts come back.
+    /// Intervals after each round, in which the last processes come back.
     private static final int REST = 2;
 
     private static final int LEAST_PAUSE_MS = 1_000;
 
-    private final List<String> parts;
+    private final List<String> processes;
     private final Random random;
     private final int intervalMs;
     private final Deque<Target> round = new ArrayDeque<>();
     private int interval = -REST;
 
     /// @param duration of all disturbances: the first round is over before
-    Disturbances(List<String> parts, long seed, Duration duration) {
-        this.parts = List.copyOf(parts);
+    Disturbances(List<String> processes, long seed, Duration duration) {
+        this.processes = List.copyOf(processes);
         this.random = new Random(seed);
-        var fits = duration.dividedBy((long) roundOf(parts.size()) + REST);
+        var fits = duration.dividedBy((long) roundOf(processes.size()) + REST);
         this.intervalMs = (int) (fits.compareTo(USUAL_INTERVAL) < 0 ? fits : USUAL_INTERVAL).toMillis();
     }
 
-    private record Target(String part, Kind kind) {}
+    private record Target(String process, Kind kind) {}
 
     /// How many disturbances a round has: for every four kills a restart and a pause.
-    private static int roundOf(int parts) {
-        return parts + 2 * Math.ceilDiv(parts, 4);
+    private static int roundOf(int processes) {
+        return processes + 2 * Math.ceilDiv(processes, 4);
     }
 
     /// Each has a random moment in an interval of its own.
@@ -48,15 +48,16 @@ final class Disturbances {
         }
         var target = round.remove();
         var at = Duration.ofMillis((long) intervalMs * interval++ + random.nextInt(intervalMs));
-        return new Disturbance(at, target.part(), target.kind(), target.kind() == Kind.PAUSE ? pause() : Duration.ZERO);
+        return new Disturbance(
+                at, target.process(), target.kind(), target.kind() == Kind.PAUSE ? pause() : Duration.ZERO);
     }
 
     private void fillRound() {
         var targets = new ArrayList<Target>();
-        parts.forEach(part -> targets.add(new Target(part, Kind.KILL)));
-        var others = new ArrayList<>(parts);
+        processes.forEach(process -> targets.add(new Target(process, Kind.KILL)));
+        var others = new ArrayList<>(processes);
         Collections.shuffle(others, random);
-        for (var i = 0; targets.size() < roundOf(parts.size()); i++) {
+        for (var i = 0; targets.size() < roundOf(processes.size()); i++) {
             targets.add(new Target(others.get(i % others.size()), i % 2 == 0 ? Kind.RESTART : Kind.PAUSE));
         }
         Collections.shuffle(targets, random);

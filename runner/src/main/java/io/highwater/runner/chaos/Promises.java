@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/// What the platform promises whatever happens to its parts, held against what it did with a number of orders.
+/// What the platform promises whatever happens to its processes, held against what it did with a number of orders.
 public final class Promises {
     private static final Duration PATIENCE = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Set<String> FINAL_STATES = Set.of("SHIPPED", "REJECTED");
 
-    /// Nothing was decided for minutes: the shop has too many orders, or its parts were away too long.
+    /// Nothing was decided for minutes: the shop has too many orders, or its processes were down too long.
     private static final String GIVEN_UP = "REJECTED TIMED_OUT";
 
     private static final Set<String> SKUS = Set.of("book", "lamp", "unicorn");
@@ -103,7 +103,7 @@ public final class Promises {
     private static List<String> complaints(Check check) throws InterruptedException {
         try {
             return check.complaints();
-        } catch (PlatformException e) { // a part is still on its way back
+        } catch (PlatformException e) { // a process is still starting again
             return List.of(String.valueOf(e.getMessage()));
         }
     }

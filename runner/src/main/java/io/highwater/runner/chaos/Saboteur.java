@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Does to the parts of a running platform what [Disturbances] say. The platform's runner starts again what ends.
+/// Does to the processes of a running platform what [Disturbances] say. The platform's runner starts again what ends.
 ///
 /// Thread-safety: one thread disturbs.
 final class Saboteur {
@@ -50,11 +50,11 @@ final class Saboteur {
             for (var waker : wakers) {
                 waker.join();
             }
-            paused.forEach(process -> Signals.send("CONT", process));
+            paused.forEach(handle -> Signals.send("CONT", handle));
         }
     }
 
-    /// How often each disturbance hit each part.
+    /// How often each disturbance hit each process.
     Map<String, Map<Kind, Integer>> done() {
         return done;
     }
@@ -66,31 +66,31 @@ final class Saboteur {
         }
     }
 
-    /// A part that is down at the moment is waited for, so that a seed does the same on a slow machine.
+    /// A process that is down at the moment is waited for, so that a seed does the same on a slow machine.
     private void disturb(Disturbance disturbance) throws InterruptedException {
         var end = Instant.now().plus(PATIENCE);
-        var process = directory.process(disturbance.part());
-        while (process.isEmpty() && Instant.now().isBefore(end)) {
+        var handle = directory.handle(disturbance.process());
+        while (handle.isEmpty() && Instant.now().isBefore(end)) {
             Thread.sleep(POLL_MS);
-            process = directory.process(disturbance.part());
+            handle = directory.handle(disturbance.process());
         }
-        if (process.isEmpty()) {
-            report.accept("%s did not come back".formatted(disturbance.part()));
+        if (handle.isEmpty()) {
+            report.accept("%s did not come back".formatted(disturbance.process()));
             return;
         }
         report.accept(disturbance.toString());
-        done.computeIfAbsent(disturbance.part(), _ -> new EnumMap<>(Kind.class))
+        done.computeIfAbsent(disturbance.process(), _ -> new EnumMap<>(Kind.class))
                 .merge(disturbance.kind(), 1, Integer::sum);
         switch (disturbance.kind()) {
-            case KILL -> process.get().destroyForcibly();
-            case RESTART -> Signals.askToEnd(disturbance.part(), process.get());
-            case PAUSE -> pause(process.get(), disturbance.pause());
+            case KILL -> handle.get().destroyForcibly();
+            case RESTART -> Signals.askToEnd(disturbance.process(), handle.get());
+            case PAUSE -> pause(handle.get(), disturbance.pause());
         }
     }
 
     /// PostgreSQL consists of several processes; all of them stand still.
-    private void pause(ProcessHandle process, Duration pause) {
-        var all = Stream.concat(Stream.of(process), process.descendants()).toList();
+    private void pause(ProcessHandle handle, Duration pause) {
+        var all = Stream.concat(Stream.of(handle), handle.descendants()).toList();
         all.forEach(each -> Signals.send("STOP", each));
         paused.addAll(all);
         wakers.add(Thread.ofVirtual().start(() -> {

@@ -1,5 +1,5 @@
-/// Orders at a steady rate while parts of the platform are killed, restarted and paused at random; and at the end the
-/// proof that no order was affected.
+/// Orders at a steady rate while processes of the platform are killed, restarted and paused at random; and at the end
+/// the proof that no order was affected.
 @NullMarked
 package io.highwater.runner.chaos;
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "chaos",
-        header = "Kills, restarts and pauses parts at random while orders come.",
+        header = "Kills, restarts and pauses processes at random while orders come.",
         description = {
             "",
             "Exits with 0 only if every order came to a clean end, stock and credit balance, and each customer was"
@@ -34,7 +34,7 @@ final class ChaosCommand extends PlatformCommand {
             names = "--seed",
             paramLabel = "N",
             converter = WholeNumber.Seed.class,
-            description = "Does the same to the same parts as an earlier run with this number.")
+            description = "Does the same to the same processes as an earlier run with this number.")
     private int seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
     @Override

@@ -3,7 +3,7 @@ package io.highwater.runner.command;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/// Of commands that start parts and wait for them.
+/// Of commands that start processes and wait for them.
 final class HealthTimeout {
     @Option(
             names = "--health-timeout",

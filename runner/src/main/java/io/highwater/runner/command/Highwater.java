@@ -69,7 +69,7 @@ final class Highwater implements Callable<Integer> {
             paramLabel = "NAME=NUMBER",
             scope = ScopeType.INHERIT,
             converter = {UseDefaultConverter.class, WholeNumber.Port.class},
-            description = "The port of one part, such as order-service=9081. Repeatable.")
+            description = "The port of one process, such as order-service=9081. Repeatable.")
     private Map<String, Integer> ports = new HashMap<>();
 
     @Option(

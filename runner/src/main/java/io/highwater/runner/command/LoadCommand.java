@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "load",
-        header = "Measures how long orders take, and what each part needs for them.",
+        header = "Measures how long orders take, and what each process needs for them.",
         description = {"", "Without --rate: at 20 orders a second, at 100, and at the highest rate that lasts.", ""})
 final class LoadCommand extends PlatformCommand {
     @Option(

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "logs", header = "Shows the log of all parts in one.")
+@Command(name = "logs", header = "Shows the log of all processes in one.")
 final class LogsCommand extends PlatformCommand {
     @Option(
             names = {"-f", "--follow"},
@@ -17,11 +17,11 @@ final class LogsCommand extends PlatformCommand {
     @Option(names = "--grep", paramLabel = "TEXT", description = "Only lines with this text, such as an order's id.")
     private String text = "";
 
-    @Parameters(paramLabel = "PART", arity = "0..*", description = "Only these parts.")
-    private List<String> parts = new ArrayList<>();
+    @Parameters(paramLabel = "PROCESS", arity = "0..*", description = "Only these processes.")
+    private List<String> processes = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
-        return new Logs(highwater().directory()).print(parts, text, follow);
+        return new Logs(highwater().directory()).print(processes, text, follow);
     }
 }

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.secure.PartSettings;
+import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Users;
 import java.util.List;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /// The two steps of `up --secure` for the compose profile `secure`: before and after the infrastructure starts.
 @Command(name = "secure-containers", header = "Secures the platform of docker compose.", hidden = true)
 final class SecureContainersCommand extends PlatformCommand {
-    @Option(names = "--users", description = "Creates users and rights; without it, writes the secrets.")
+    @Option(names = "--users", description = "Creates users and ACLs; without it, writes the secrets.")
     private boolean users;
 
     @Override
@@ -21,7 +21,7 @@ final class SecureContainersCommand extends PlatformCommand {
             new Users(secrets).inKafka("broker:9092");
         } else {
             secrets.generatePasswords();
-            new PartSettings(secrets, List.of("CONTAINERS", "MACHINE")).write(true);
+            new ProcessSettings(secrets, List.of("CONTAINERS", "MACHINE")).write(true);
         }
         return 0;
     }

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        header = "Shows each part with its health and memory.",
-        description = {"", "Exits with 0 only if all parts are healthy.", ""})
+        header = "Shows each process with its health and memory.",
+        description = {"", "Exits with 0 only if all processes are healthy.", ""})
 final class StatusCommand extends PlatformCommand {
     @Override
     public Integer call() {

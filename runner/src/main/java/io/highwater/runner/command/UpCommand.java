@@ -26,7 +26,7 @@ final class UpCommand extends PlatformCommand {
     @Option(
             names = "--secure",
             description =
-                    "TLS, logins and rights everywhere, with generated secrets. The data directory stays secured: see"
+                    "TLS, logins and ACLs everywhere, with generated secrets. The data directory stays secured: see"
                             + " docs/security.md.")
     private boolean secure;
 
@@ -79,7 +79,7 @@ final class UpCommand extends PlatformCommand {
     /// A cluster keeps its size: its brokers know each other.
     private int brokers(RunDirectory directory) {
         if (brokers == 2) {
-            throw new PlatformException("two brokers stand still when one is away; take 1, or 3 and more");
+            throw new PlatformException("two brokers stand still when one is down; take 1, or 3 and more");
         }
         int there = directory.isNew() ? 0 : directory.ports().brokers().size();
         if (there > 0 && brokers > 0 && brokers != there) {

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How fast orders are, where their time goes, and what the platform's parts take for it: at a given rate, or at a low
-/// one, a busy one and the highest that the platform sustains.
+/// How fast orders are, where their time goes, and what the platform's processes take for it: at a given rate, or at a
+/// low one, a busy one and the highest that the platform sustains.
 public final class Load {
     private static final int LOW = 20;
     private static final int BUSY = 100;
@@ -29,7 +29,7 @@ public final class Load {
     private final boolean audit;
     private final Collection<Placed> shipped = new LinkedHashSet<>();
 
-    /// @param platform whose parts are looked at; empty for one that this process did not start
+    /// @param platform whose processes are looked at; empty for one that this runner did not start
     /// @param duration of the orders at one rate
     /// @param audit    whether to check that what left the shelves is what was ordered
     public Load(
@@ -119,17 +119,17 @@ public final class Load {
     private void report(Round round) {
         round.times().forEach((what, times) -> print(what, times));
         round.stages().forEach((stage, times) -> print("    " + stage, times));
-        if (!round.after().byPart().isEmpty()) {
+        if (!round.after().byProcess().isEmpty()) {
             out.printf("%-46s %13s %17s%n", "", "memory", "CPU for an order");
         }
         round.after()
-                .byPart()
-                .forEach((part, share) -> out.printf(
+                .byProcess()
+                .forEach((process, share) -> out.printf(
                         Locale.ROOT,
                         "%-46s %10s MB %14.1f ms%n",
-                        part,
+                        process,
                         share.memoryMb(),
-                        round.after().cpuSince(round.before(), part).toNanos()
+                        round.after().cpuSince(round.before(), process).toNanos()
                                 / 1e6
                                 / round.placed().size()));
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/// A client of the shop that repeats a request until the answer is not "try again", because a service may be away for a
+/// A client of the shop that repeats a request until the answer is not "try again", because a service may be down for a
 /// while. An order is placed once however often it is asked for.
 final class PatientShop {
     /// For one question, of hundreds that may be waiting while a service starts on a busy machine.

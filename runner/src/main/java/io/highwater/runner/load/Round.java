@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /// @param shipped orders a second, from the first one's begin to the last one's end
 /// @param times   how long each order took, by what was waited for
 /// @param stages  the last of these in stages, for a sample of the orders
-/// @param before  what the platform's parts had taken when the first one was placed
+/// @param before  what the platform's processes had taken when the first one was placed
 /// @param after   and when the last one was shipped
 record Round(
         int rate,

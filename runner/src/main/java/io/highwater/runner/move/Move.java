@@ -52,7 +52,7 @@ public record Move(
             if (running) {
                 out.printf(
                         "would stop %s, and start the platform again on %s%n",
-                        String.join(", ", directory.parts()), target.bootstrapServers());
+                        String.join(", ", directory.processes()), target.bootstrapServers());
                 if (exitCode == 0) {
                     refuseImpossibleStart(ports);
                 }
@@ -62,7 +62,7 @@ public record Move(
     }
 
     /// A platform that is stopped must be able to start again: here if the copy fails, else on the target, where its
-    /// parts log in as the environment says.
+    /// processes log in as the environment says.
     private void refuseImpossibleStart(Ports ports) throws InterruptedException {
         installation.refuseIncomplete(ports.isBrokerBundled());
         ClusterCopy.refuseUnusable(
@@ -85,7 +85,7 @@ public record Move(
             arrive(ports).startDetached(healthTimeout);
             out.printf(
                     Locale.ROOT,
-                    "moved to %s; the platform was away for %.1f s%n",
+                    "moved to %s; the platform was down for %.1f s%n",
                     target.bootstrapServers(),
                     seconds(begin));
         }

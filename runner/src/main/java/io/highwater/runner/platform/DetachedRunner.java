@@ -13,7 +13,7 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
     private static final long POLL_MS = 100;
     private static final int LINES_OF_A_FAILURE = 40;
 
-    /// Starts it and prints how its start goes. Returns when all parts are healthy.
+    /// Starts it and prints how its start goes. Returns when all processes are healthy.
     ///
     /// @throws PlatformException if the start stands still for `patience`, or the runner ends
     void start(Duration patience, PrintStream out) throws InterruptedException {
@@ -37,7 +37,7 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
         }
         if (outcome.get() == StartReport.Outcome.STANDS_STILL) {
             throw new PlatformException("the platform did not become healthy, and runs on. './highwater status' shows"
-                    + " its parts, './highwater down' stops it; its logs are in " + directory.folder("logs"));
+                    + " its processes, './highwater down' stops it; its logs are in " + directory.folder("logs"));
         }
     }
 

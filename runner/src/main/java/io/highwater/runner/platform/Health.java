@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks a part how it is. Blocks for a few seconds at most.
+/// Asks a process how it is. Blocks for a few seconds at most.
 interface Health {
     /// `""` when it is well, else what is wrong in a few words.
     String complaint();
@@ -89,7 +89,7 @@ interface Health {
 
     /// A page that answers 200.
     record Http(URI page) implements Health {
-        /// Made by the first check: commands that only list the parts do not pay for it.
+        /// Made by the first check: commands that only list the processes do not pay for it.
         private static final class Shared {
             static final HttpClient CLIENT = HttpClient.newBuilder()
                     .connectTimeout(Duration.ofSeconds(3))

@@ -6,10 +6,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The files in `run/` through which the console watches parts and keeps them down. `NAME.probe` has the address at
-/// which a part answers. While `NAME.hold` exists, the part is not started again.
+/// The files in `run/` through which the console watches processes and keeps them down. `NAME.probe` has the address at
+/// which a process answers. While `NAME.hold` exists, the process is not started again.
 record Holds(RunDirectory directory) {
-    /// A new run starts all of its parts, and may have other ones than the last.
+    /// A new run starts all of its processes, and may have other ones than the last.
     void clear() {
         Path folder = directory.folder("run");
         try (var files = Files.newDirectoryStream(folder, "*.{probe,hold}")) {
@@ -21,12 +21,12 @@ record Holds(RunDirectory directory) {
         }
     }
 
-    void offer(Part part) {
+    void offer(ProcessSpec process) {
         Ports ports = directory.ports();
-        String address = part.health() instanceof Health.Http(URI page)
+        String address = process.health() instanceof Health.Http(URI page)
                 ? page.toString()
-                : "tcp://localhost:" + ports.of(part.name());
-        Path file = directory.folder("run").resolve(part.name() + ".probe");
+                : "tcp://localhost:" + ports.of(process.name());
+        Path file = directory.folder("run").resolve(process.name() + ".probe");
         try {
             Files.writeString(file, address + "\n");
         } catch (IOException e) {
@@ -34,8 +34,8 @@ record Holds(RunDirectory directory) {
         }
     }
 
-    boolean isHeld(Part part) {
-        return Files.exists(directory.folder("run").resolve(part.name() + ".hold"));
+    boolean isHeld(ProcessSpec process) {
+        return Files.exists(directory.folder("run").resolve(process.name() + ".hold"));
     }
 
     private static PlatformException unwritable(Path path, IOException cause) {

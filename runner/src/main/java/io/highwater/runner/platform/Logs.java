@@ -21,14 +21,14 @@ public final class Logs {
         this.directory = directory;
     }
 
-    /// @param parts only these parts' lines; all when empty
+    /// @param processes only these processes' lines; all when empty
     /// @param text  only lines that contain it; all when empty
-    public int print(List<String> parts, String text, boolean follow) throws InterruptedException {
-        parts.forEach(directory.ports()::of);
+    public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
+        processes.forEach(directory.ports()::of);
         Path log = directory.log("platform");
         try {
             do {
-                printFile(log, line -> isWanted(line, parts, text), follow);
+                printFile(log, line -> isWanted(line, processes, text), follow);
             } while (follow);
             return 0;
         } catch (NoSuchFileException e) {
@@ -79,8 +79,9 @@ public final class Logs {
         }
     }
 
-    private static boolean isWanted(String line, List<String> parts, String text) {
-        boolean ofPart = parts.isEmpty() || parts.stream().anyMatch(part -> line.startsWith(part + " "));
-        return ofPart && line.contains(text);
+    private static boolean isWanted(String line, List<String> processes, String text) {
+        boolean ofProcess =
+                processes.isEmpty() || processes.stream().anyMatch(process -> line.startsWith(process + " "));
+        return ofProcess && line.contains(text);
     }
 }

@@ -13,7 +13,7 @@ public final class LoneBrokers implements AutoCloseable {
     private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(30);
 
     private final RunDirectory directory;
-    private final Map<String, Process> processes = new LinkedHashMap<>();
+    private final Map<String, Process> children = new LinkedHashMap<>();
 
     private LoneBrokers(RunDirectory directory) {
         this.directory = directory;
@@ -29,39 +29,39 @@ public final class LoneBrokers implements AutoCloseable {
             throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         var brokers = new LoneBrokers(directory);
-        List<Part> parts = new Parts(installation, ports).brokers();
+        List<ProcessSpec> processes = new Processes(installation, ports).brokers();
         try {
-            for (Part part : parts) {
-                brokers.launch(part);
+            for (ProcessSpec process : processes) {
+                brokers.launch(process);
             }
         } catch (IOException e) {
             brokers.close();
             throw new PlatformException("cannot start the broker: " + e.getMessage(), e);
         }
-        for (Part part : parts) {
-            brokers.awaitWell(part, deadline);
+        for (ProcessSpec process : processes) {
+            brokers.awaitWell(process, deadline);
         }
         return brokers;
     }
 
-    private void launch(Part part) throws IOException {
-        Process process = new ProcessBuilder(part.command().prepare())
+    private void launch(ProcessSpec process) throws IOException {
+        Process child = new ProcessBuilder(process.command().prepare())
                 .directory(directory.folder("run").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.log(part.name()).toFile()))
+                        directory.log(process.name()).toFile()))
                 .start();
-        processes.put(part.name(), process);
+        children.put(process.name(), child);
         // Should this runner be killed, the next 'up' finds the broker by its pid and stops it.
-        directory.writePid(part.name(), process.pid());
+        directory.writePid(process.name(), child.pid());
     }
 
-    private void awaitWell(Part part, long deadline) throws InterruptedException {
-        while (!part.health().isWell()) {
-            if (!processes.values().stream().allMatch(Process::isAlive) || System.nanoTime() > deadline) {
+    private void awaitWell(ProcessSpec process, long deadline) throws InterruptedException {
+        while (!process.health().isWell()) {
+            if (!children.values().stream().allMatch(Process::isAlive) || System.nanoTime() > deadline) {
                 close();
                 throw new PlatformException(
-                        "%s does not start; its log is %s".formatted(part.name(), directory.log(part.name())));
+                        "%s does not start; its log is %s".formatted(process.name(), directory.log(process.name())));
             }
             Thread.sleep(POLL_MS);
         }
@@ -69,17 +69,17 @@ public final class LoneBrokers implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.values().forEach(Process::destroy);
-        for (Process process : processes.values()) {
+        children.values().forEach(Process::destroy);
+        for (Process child : children.values()) {
             try {
-                if (!process.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
-                    process.destroyForcibly().waitFor();
+                if (!child.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
+                    child.destroyForcibly().waitFor();
                 }
             } catch (InterruptedException e) {
-                process.destroyForcibly();
+                child.destroyForcibly();
                 Thread.currentThread().interrupt();
             }
         }
-        processes.keySet().forEach(directory::removePid);
+        children.keySet().forEach(directory::removePid);
     }
 }

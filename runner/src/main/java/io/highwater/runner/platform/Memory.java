@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// What processes take of the machine's memory. Pages that several of them use are shared out among them, so that the
-/// parts add up to the whole. Only Linux tells.
+/// shares add up to the whole. Only Linux tells.
 public final class Memory {
     private static final String PROPORTIONAL = "Pss:";
 

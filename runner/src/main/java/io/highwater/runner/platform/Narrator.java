@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Weaves the parts' log files into one story: each line with its part's name in front, coloured on a terminal, and
-/// kept in `logs/platform.log`.
+/// Weaves the processes' log files into one story: each line with its process's name in front, coloured on a terminal,
+/// and kept in `logs/platform.log`.
 ///
 /// Thread-safety: safe; lines are printed whole.
 final class Narrator implements AutoCloseable {
@@ -45,23 +45,23 @@ final class Narrator implements AutoCloseable {
     private final long mostLogBytes;
     private long storyBytes;
 
-    Narrator(RunDirectory directory, List<String> parts) {
-        this(directory, parts, MOST_LOG_BYTES);
+    Narrator(RunDirectory directory, List<String> processes) {
+        this(directory, processes, MOST_LOG_BYTES);
     }
 
-    Narrator(RunDirectory directory, List<String> parts, long mostLogBytes) {
+    Narrator(RunDirectory directory, List<String> processes, long mostLogBytes) {
         this.mostLogBytes = mostLogBytes;
         directory.rotateLog("platform");
         story = directory.log("platform");
-        nameWidth = parts.stream().mapToInt(String::length).max().orElse(0);
+        nameWidth = processes.stream().mapToInt(String::length).max().orElse(0);
         this.directory = directory;
-        parts.forEach(this::follow);
+        processes.forEach(this::follow);
         follower = Thread.ofPlatform().name("narrator").daemon().unstarted(this::follow);
     }
 
-    /// Tells of one more part.
-    synchronized void follow(String part) {
-        tails.put(part, new Tail(directory.log(part), COLOURS.get(tails.size() % COLOURS.size())));
+    /// Tells of one more process.
+    synchronized void follow(String process) {
+        tails.put(process, new Tail(directory.log(process), COLOURS.get(tails.size() % COLOURS.size())));
     }
 
     void start() {
@@ -100,19 +100,19 @@ final class Narrator implements AutoCloseable {
             directory.rotateLog("platform");
             storyBytes = 0;
         }
-        tails.forEach((part, tail) -> {
-            print(part, tail.colour, tail.newLines());
+        tails.forEach((process, tail) -> {
+            print(process, tail.colour, tail.newLines());
             if (tail.position > mostLogBytes) {
-                directory.emptyLog(part);
+                directory.emptyLog(process);
             }
         });
     }
 
-    private synchronized void print(String part, String colour, List<String> lines) {
+    private synchronized void print(String process, String colour, List<String> lines) {
         if (lines.isEmpty()) {
             return;
         }
-        String name = part + " ".repeat(Math.max(0, nameWidth - part.length())) + " |";
+        String name = process + " ".repeat(Math.max(0, nameWidth - process.length())) + " |";
         out.print(woven(coloured ? colour + name + RESET : name, lines));
         out.flush();
         byte[] told = woven(name, lines).getBytes(StandardCharsets.UTF_8);

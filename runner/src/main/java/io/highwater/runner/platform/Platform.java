@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The whole platform on this machine: starts all parts in order, watches them, stops them in reverse.
+/// The whole platform on this machine: starts all processes in order, watches them, stops them in reverse.
 public final class Platform {
     private static final long POLL_MS = 250;
     private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(60);
@@ -84,10 +84,10 @@ public final class Platform {
     public static int stopDetached(RunDirectory directory) {
         var platform = new Platform(Installation.find(directory), directory, directory.ports());
         var runner = directory.runner();
-        runner.ifPresent(process -> {
-            process.destroy();
-            process.onExit()
-                    .completeOnTimeout(process, PATIENCE_TO_STOP.toSeconds(), TimeUnit.SECONDS)
+        runner.ifPresent(handle -> {
+            handle.destroy();
+            handle.onExit()
+                    .completeOnTimeout(handle, PATIENCE_TO_STOP.toSeconds(), TimeUnit.SECONDS)
                     .join();
         });
         int leftOvers = platform.stopLeftOvers();
@@ -95,30 +95,31 @@ public final class Platform {
         return 0;
     }
 
-    /// kill -9 of the parts named; their runner starts them again.
-    public static int kill(RunDirectory directory, List<String> parts) {
-        if (parts.isEmpty()) {
-            throw new PlatformException("kill takes the names of parts; './highwater status' lists them");
+    /// kill -9 of the processes named; their runner starts them again.
+    public static int kill(RunDirectory directory, List<String> processes) {
+        if (processes.isEmpty()) {
+            throw new PlatformException("kill takes the names of processes; './highwater status' lists them");
         }
-        for (String part : parts) {
+        for (String process : processes) {
             directory
-                    .process(part)
+                    .handle(process)
                     .orElseThrow(() -> new PlatformException(
-                            "'%s' does not run here; './highwater status' lists the parts".formatted(part)))
+                            "'%s' does not run here; './highwater status' lists the processes".formatted(process)))
                     .destroyForcibly();
-            System.out.println("killed " + part);
+            System.out.println("killed " + process);
         }
         return 0;
     }
 
     private int run(Duration healthTimeout) {
-        var all = new Parts(installation, ports).all();
-        var parts =
-                all.stream().filter(part -> part.kind() != Part.Kind.EXTERNAL).toList();
-        var names = parts.stream().map(Part::name).toList();
+        var all = new Processes(installation, ports).all();
+        var processes = all.stream()
+                .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL)
+                .toList();
+        var names = processes.stream().map(ProcessSpec::name).toList();
         try (var narrator = new Narrator(directory, names)) {
-            var supervised = parts.stream()
-                    .map(part -> new SupervisedPart(part, directory, narrator))
+            var supervised = processes.stream()
+                    .map(process -> new SupervisedProcess(process, directory, narrator))
                     .collect(Collectors.toCollection(ArrayList::new));
             Runtime.getRuntime().addShutdownHook(new Thread(this::requestStopAndWait));
             narrator.start();
@@ -168,7 +169,7 @@ public final class Platform {
             throw new PlatformException("the platform uses the cluster at %s, whose brokers are not started here"
                     .formatted(ports.bootstrapServers()));
         }
-        if (ports.brokers().size() < Parts.VOTERS) {
+        if (ports.brokers().size() < Processes.VOTERS) {
             throw new PlatformException(
                     "a platform with a single broker is not a cluster; './highwater up' with an empty --data DIR"
                             + " begins one");
@@ -181,7 +182,7 @@ public final class Platform {
         }
         // The runner sees it there.
         directory.writePorts(more);
-        Health health = new Parts(installation, more).broker(name).health();
+        Health health = new Processes(installation, more).broker(name).health();
         long begin = System.nanoTime();
         while (!health.isWell()) {
             if (System.nanoTime() - begin > healthTimeout.toNanos()) {
@@ -198,16 +199,16 @@ public final class Platform {
                 .filter(_ -> new Tokens(directory.secrets()).areNeeded());
     }
 
-    private void startAddedBrokers(List<SupervisedPart> supervised, Narrator narrator) {
+    private void startAddedBrokers(List<SupervisedProcess> supervised, Narrator narrator) {
         Ports now = directory.ports();
         if (!now.isBrokerBundled()) {
             return;
         }
-        var running = supervised.stream().map(SupervisedPart::name).toList();
-        for (Part broker : new Parts(installation, now).brokers()) {
+        var running = supervised.stream().map(SupervisedProcess::name).toList();
+        for (ProcessSpec broker : new Processes(installation, now).brokers()) {
             if (!running.contains(broker.name())) {
                 narrator.say("starting " + broker.name());
-                var added = new SupervisedPart(broker, directory, narrator);
+                var added = new SupervisedProcess(broker, directory, narrator);
                 supervised.add(added);
                 added.start();
                 narrator.follow(broker.name());
@@ -216,10 +217,10 @@ public final class Platform {
     }
 
     /// Returns false if it was asked to stop.
-    private boolean startAll(List<SupervisedPart> parts, Startup startup) throws InterruptedException {
-        var plan = new Parts(installation, ports);
+    private boolean startAll(List<SupervisedProcess> processes, Startup startup) throws InterruptedException {
+        var plan = new Processes(installation, ports);
         plan.writeSecrets();
-        if (!startup.startInfrastructure(ofKind(parts, Part.Kind.INFRASTRUCTURE))) {
+        if (!startup.startInfrastructure(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE))) {
             return false;
         }
         if (DatabaseScript.runOnce(
@@ -236,22 +237,22 @@ public final class Platform {
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        return startup.startServices(ofKind(parts, Part.Kind.SERVICE).stream()
-                .sorted(Comparator.comparingInt(part -> Parts.START_ORDER.indexOf(part.name())))
+        return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE).stream()
+                .sorted(Comparator.comparingInt(process -> Processes.START_ORDER.indexOf(process.name())))
                 .toList());
     }
 
     /// Services first, all at once; then what they stand on.
-    private static void stopAll(List<SupervisedPart> parts, Narrator narrator) {
+    private static void stopAll(List<SupervisedProcess> processes, Narrator narrator) {
         narrator.say("stopping");
-        stopTogether(ofKind(parts, Part.Kind.SERVICE));
-        stopTogether(ofKind(parts, Part.Kind.INFRASTRUCTURE));
+        stopTogether(ofKind(processes, ProcessSpec.Kind.SERVICE));
+        stopTogether(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE));
         narrator.say("stopped");
     }
 
-    private static void stopTogether(List<SupervisedPart> parts) {
-        parts.stream()
-                .map(part -> Thread.ofPlatform().start(part::stop))
+    private static void stopTogether(List<SupervisedProcess> processes) {
+        processes.stream()
+                .map(process -> Thread.ofPlatform().start(process::stop))
                 .toList()
                 .forEach(Platform::awaitEnd);
     }
@@ -276,23 +277,24 @@ public final class Platform {
         }
     }
 
-    /// Parts whose runner was killed go on without it; a new run wants their ports and files.
+    /// Processes whose runner was killed go on without it; a new run wants their ports and files.
     private int stopLeftOvers() {
         int count = 0;
-        for (Part part : new Parts(installation, ports.withConnect(0)).all().reversed()) {
-            var process = directory.process(part.name());
-            if (process.isPresent()) {
-                System.out.println("stopping " + part.name() + ", left over from an earlier run");
-                Signals.askToEnd(part.name(), process.get());
-                var gone = process.get()
+        for (ProcessSpec process :
+                new Processes(installation, ports.withConnect(0)).all().reversed()) {
+            var handle = directory.handle(process.name());
+            if (handle.isPresent()) {
+                System.out.println("stopping " + process.name() + ", left over from an earlier run");
+                Signals.askToEnd(process.name(), handle.get());
+                var gone = handle.get()
                         .onExit()
-                        .completeOnTimeout(process.get(), 15, TimeUnit.SECONDS)
+                        .completeOnTimeout(handle.get(), 15, TimeUnit.SECONDS)
                         .join();
                 if (gone.isAlive()) {
                     gone.destroyForcibly();
                     gone.onExit().join();
                 }
-                directory.removePid(part.name());
+                directory.removePid(process.name());
                 count++;
             }
         }
@@ -326,7 +328,9 @@ public final class Platform {
         return lock;
     }
 
-    private static List<SupervisedPart> ofKind(List<SupervisedPart> parts, Part.Kind kind) {
-        return parts.stream().filter(part -> part.part().kind() == kind).toList();
+    private static List<SupervisedProcess> ofKind(List<SupervisedProcess> processes, ProcessSpec.Kind kind) {
+        return processes.stream()
+                .filter(process -> process.spec().kind() == kind)
+                .toList();
     }
 }

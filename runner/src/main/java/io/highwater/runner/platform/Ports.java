@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Which part listens on which port of this machine's loopback address.
+/// Which process listens on which port of this machine's loopback address.
 ///
 /// @param bootstrapServers an external Kafka cluster to use, or "" for the bundled broker
 public record Ports(Map<String, Integer> byName, String bootstrapServers) {
@@ -60,7 +60,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 .filter(name -> !usual.containsKey(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new PlatformException("there is no part '%s'; ports can be given for %s"
+                    throw new PlatformException("there is no process '%s'; ports can be given for %s"
                             .formatted(name, String.join(", ", usual.keySet())));
                 });
         var ports = new LinkedHashMap<String, Integer>();
@@ -115,7 +115,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return broker + "-http";
     }
 
-    /// The same ports, with the parts talking to another cluster; the bundled broker is left out then.
+    /// The same ports, with the processes talking to another cluster; the bundled broker is left out then.
     public Ports withBootstrapServers(String servers) {
         return new Ports(byName, servers);
     }
@@ -124,7 +124,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return bootstrapServers.isEmpty();
     }
 
-    /// Where the parts find their cluster.
+    /// Where the processes find their cluster.
     public String effectiveBootstrapServers() {
         return isBrokerBundled()
                 ? brokers().stream().map(broker -> "localhost:" + of(broker)).collect(Collectors.joining(","))
@@ -135,7 +135,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         Integer port = byName.get(name);
         if (port == null) {
             throw new PlatformException(
-                    "there is no part '%s'; parts are %s".formatted(name, String.join(", ", byName.keySet())));
+                    "there is no process '%s'; processes are %s".formatted(name, String.join(", ", byName.keySet())));
         }
         return port;
     }

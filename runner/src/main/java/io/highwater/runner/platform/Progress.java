@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The start of some parts: decides which is next, and whether the start still gets on. Pure: times are arguments, in
-/// nanoseconds of one clock.
+/// The start of some processes: decides which is next, and whether the start still gets on. Pure: times are arguments,
+/// in nanoseconds of one clock.
 ///
 /// ```
 /// QUEUED → WORKING ⇄ IDLE
@@ -14,13 +14,13 @@ import java.util.Map;
 ///              HEALTHY
 /// ```
 ///
-/// Only a few parts work at a time. More would finish no sooner, and starve each other until their clients time out. A
-/// part that is idle waits for something, or fails again and again, and makes room for the next.
+/// Only a few processes work at a time. More would finish no sooner, and starve each other until their clients time
+/// out. A process that is idle waits for something, or fails again and again, and makes room for the next.
 final class Progress {
     /// A JVM that starts takes all the processor time it gets; one that waits takes about a hundredth of a core.
     private static final int WORKING_SHARE = 25;
 
-    /// Ten times what a start takes. A part that has used more is in a loop.
+    /// Ten times what a start takes. A process that has used more is in a loop.
     private static final Duration MOST_WORK = Duration.ofMinutes(3);
 
     private static final int MOST_RESTARTS = 2;
@@ -39,49 +39,49 @@ final class Progress {
 
     private record Start(State state, Duration processorTime, long sinceNs) {}
 
-    /// @param parts    in the order in which they are to start
-    /// @param patience how long no part may work or become healthy
-    Progress(List<String> parts, int atOnce, Duration patience, long nowNs) {
-        parts.forEach(part -> starts.put(part, new Start(State.QUEUED, Duration.ZERO, nowNs)));
+    /// @param processes    in the order in which they are to start
+    /// @param patience how long no process may work or become healthy
+    Progress(List<String> processes, int atOnce, Duration patience, long nowNs) {
+        processes.forEach(process -> starts.put(process, new Start(State.QUEUED, Duration.ZERO, nowNs)));
         this.atOnce = atOnce;
         this.patience = patience;
         this.progressNs = nowNs;
     }
 
-    /// The parts that the caller must start now.
+    /// The processes that the caller must start now.
     List<String> takeDue(long nowNs) {
-        List<String> due = parts(State.QUEUED).stream()
-                .limit(Math.max(0, atOnce - parts(State.WORKING).size()))
+        List<String> due = processes(State.QUEUED).stream()
+                .limit(Math.max(0, atOnce - processes(State.WORKING).size()))
                 .toList();
-        due.forEach(part -> advance(part, new Start(State.WORKING, Duration.ZERO, nowNs)));
+        due.forEach(process -> advance(process, new Start(State.WORKING, Duration.ZERO, nowNs)));
         return due;
     }
 
-    /// The runner itself works for a part that has no process yet.
-    void preparing(String part, long nowNs) {
-        advance(part, new Start(State.WORKING, Duration.ZERO, nowNs));
+    /// The runner itself works for a process that it has not launched yet.
+    void preparing(String process, long nowNs) {
+        advance(process, new Start(State.WORKING, Duration.ZERO, nowNs));
     }
 
-    /// To be told every few seconds of each part that has started and is not healthy.
+    /// To be told every few seconds of each process that has started and is not healthy.
     ///
-    /// @param processorTime of its current process; zero while it has none
-    void measured(String part, Duration processorTime, int restarts, long nowNs) {
-        Start before = starts.getOrDefault(part, new Start(State.IDLE, Duration.ZERO, nowNs));
+    /// @param processorTime since its last launch; zero while it is down
+    void measured(String process, Duration processorTime, int restarts, long nowNs) {
+        Start before = starts.getOrDefault(process, new Start(State.IDLE, Duration.ZERO, nowNs));
         boolean works = restarts <= MOST_RESTARTS
                 && processorTime.compareTo(MOST_WORK) < 0
                 && processorTime.minus(before.processorTime()).toNanos() > (nowNs - before.sinceNs()) / WORKING_SHARE;
         if (works) {
-            advance(part, new Start(State.WORKING, processorTime, nowNs));
+            advance(process, new Start(State.WORKING, processorTime, nowNs));
         } else {
-            starts.put(part, new Start(State.IDLE, processorTime, nowNs));
+            starts.put(process, new Start(State.IDLE, processorTime, nowNs));
         }
     }
 
-    void healthy(String part, long nowNs) {
-        advance(part, new Start(State.HEALTHY, Duration.ZERO, nowNs));
+    void healthy(String process, long nowNs) {
+        advance(process, new Start(State.HEALTHY, Duration.ZERO, nowNs));
     }
 
-    List<String> parts(State... states) {
+    List<String> processes(State... states) {
         return starts.entrySet().stream()
                 .filter(start -> List.of(states).contains(start.getValue().state()))
                 .map(Map.Entry::getKey)
@@ -89,15 +89,15 @@ final class Progress {
     }
 
     boolean isDone() {
-        return parts(State.HEALTHY).size() == starts.size();
+        return processes(State.HEALTHY).size() == starts.size();
     }
 
     boolean standsStill(long nowNs) {
-        return !isDone() && parts(State.WORKING).isEmpty() && nowNs - progressNs > patience.toNanos();
+        return !isDone() && processes(State.WORKING).isEmpty() && nowNs - progressNs > patience.toNanos();
     }
 
-    private void advance(String part, Start start) {
-        starts.put(part, start);
+    private void advance(String process, Start start) {
+        starts.put(process, start);
         progressNs = start.sinceNs();
     }
 }

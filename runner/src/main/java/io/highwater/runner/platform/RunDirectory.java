@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.StreamSupport;
 
-/// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each part's
+/// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each process's
 /// state.
 public record RunDirectory(Path root) {
     private static final String RUNNER = "runner";
@@ -55,16 +55,16 @@ public record RunDirectory(Path root) {
         return client;
     }
 
-    public Path log(String part) {
-        return folder("logs").resolve(part + ".log");
+    public Path log(String process) {
+        return folder("logs").resolve(process + ".log");
     }
 
     /// Keeps the log so far as `NAME.previous.log` and starts an empty one.
-    void rotateLog(String part) {
-        Path log = log(part);
+    void rotateLog(String process) {
+        Path log = log(process);
         try {
             if (Files.exists(log)) {
-                Files.move(log, previousLog(part), StandardCopyOption.REPLACE_EXISTING);
+                Files.move(log, previousLog(process), StandardCopyOption.REPLACE_EXISTING);
             }
             Files.createFile(log);
         } catch (IOException e) {
@@ -73,56 +73,59 @@ public record RunDirectory(Path root) {
     }
 
     /// The same for a log that a running process goes on writing to. What it writes in this very moment can be lost.
-    void emptyLog(String part) {
-        Path log = log(part);
+    void emptyLog(String process) {
+        Path log = log(process);
         try (var channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            Files.copy(log, previousLog(part), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(log, previousLog(process), StandardCopyOption.REPLACE_EXISTING);
             channel.truncate(0);
         } catch (IOException e) {
             throw new PlatformException("cannot shorten " + log + ": " + FileFault.reason(log, e), e);
         }
     }
 
-    private Path previousLog(String part) {
-        return log(part + ".previous");
+    private Path previousLog(String process) {
+        return log(process + ".previous");
     }
 
-    void writePid(String part, long pid) {
+    void writePid(String process, long pid) {
         try {
-            Path temporary = folder("run").resolve(part + ".pid.new");
+            Path temporary = folder("run").resolve(process + ".pid.new");
             Files.writeString(temporary, pid + "\n");
-            Files.move(temporary, pidFile(part), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(
+                    temporary, pidFile(process), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + pidFile(part) + ": " + FileFault.reason(pidFile(part), e), e);
+            throw new PlatformException(
+                    "cannot write " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
         }
     }
 
-    void removePid(String part) {
+    void removePid(String process) {
         try {
-            Files.deleteIfExists(pidFile(part));
+            Files.deleteIfExists(pidFile(process));
         } catch (IOException e) {
             throw new PlatformException(
-                    "cannot remove " + pidFile(part) + ": " + FileFault.reason(pidFile(part), e), e);
+                    "cannot remove " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
         }
     }
 
     /// The live process that a pid file names, unless its number meanwhile belongs to a program that is
     /// not ours.
-    public Optional<ProcessHandle> process(String part) {
+    public Optional<ProcessHandle> handle(String process) {
         try {
-            long pid = Long.parseLong(Files.readString(pidFile(part)).strip());
+            long pid = Long.parseLong(Files.readString(pidFile(process)).strip());
             return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isOurs);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new PlatformException("cannot read " + pidFile(part) + ": " + FileFault.reason(pidFile(part), e), e);
+            throw new PlatformException(
+                    "cannot read " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
         } catch (NumberFormatException e) {
-            throw new PlatformException(pidFile(part) + " names no process. Remove it", e);
+            throw new PlatformException(pidFile(process) + " names no process. Remove it", e);
         }
     }
 
-    /// Names of the parts that run here, or are on their way back.
-    public List<String> parts() {
+    /// Names of the processes that run here, or are starting again.
+    public List<String> processes() {
         try (var files = Files.newDirectoryStream(folder("run"), "*.pid")) {
             return StreamSupport.stream(files.spliterator(), false)
                     .map(file -> String.valueOf(file.getFileName()).replaceFirst("\\.pid$", ""))
@@ -136,7 +139,7 @@ public record RunDirectory(Path root) {
 
     /// The runner that supervises the platform of this directory, when one runs.
     public Optional<ProcessHandle> runner() {
-        return process(RUNNER);
+        return handle(RUNNER);
     }
 
     void writeRunner() {
@@ -205,8 +208,8 @@ public record RunDirectory(Path root) {
         return folder("run").resolve("moved-to");
     }
 
-    private boolean isOurs(ProcessHandle process) {
-        return process.info().command().map(this::isOurProgram).orElse(true);
+    private boolean isOurs(ProcessHandle handle) {
+        return handle.info().command().map(this::isOurProgram).orElse(true);
     }
 
     private boolean isOurProgram(String program) {
@@ -214,8 +217,8 @@ public record RunDirectory(Path root) {
         return name.startsWith("java") || name.startsWith("postgres") || name.startsWith("redis-server");
     }
 
-    private Path pidFile(String part) {
-        return folder("run").resolve(part + ".pid");
+    private Path pidFile(String process) {
+        return folder("run").resolve(process + ".pid");
     }
 
     private Path portsFile() {

@@ -36,8 +36,8 @@ record SharedSettings(Map<String, String> byName) {
         return new SharedSettings(settings);
     }
 
-    int port(String part) {
-        String variable = variable("HIGHWATER_PORT_", part);
+    int port(String process) {
+        String variable = variable("HIGHWATER_PORT_", process);
         String text = value(variable);
         try {
             int port = Integer.parseInt(text);
@@ -50,9 +50,9 @@ record SharedSettings(Map<String, String> byName) {
         throw new PlatformException("%s is '%s' but must be a port from 1 to 65535".formatted(variable, text));
     }
 
-    /// The largest heap of a part, as the JVM's `-Xmx` takes it.
-    String heap(String part) {
-        String variable = variable("HIGHWATER_HEAP_", part);
+    /// The largest heap of a process, as the JVM's `-Xmx` takes it.
+    String heap(String process) {
+        String variable = variable("HIGHWATER_HEAP_", process);
         String size = value(variable);
         if (!size.matches("[1-9][0-9]*[mg]")) {
             throw new PlatformException("%s is '%s' but must be a size such as 128m".formatted(variable, size));
@@ -95,7 +95,7 @@ record SharedSettings(Map<String, String> byName) {
         return value;
     }
 
-    private static String variable(String prefix, String part) {
-        return prefix + part.toUpperCase(Locale.ROOT).replace('-', '_');
+    private static String variable(String prefix, String process) {
+        return prefix + process.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 }

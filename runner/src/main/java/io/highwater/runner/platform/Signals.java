@@ -2,24 +2,24 @@ package io.highwater.runner.platform;
 
 import java.io.IOException;
 
-/// What can be said to a running part.
+/// What can be said to a running process.
 public final class Signals {
     private Signals() {}
 
     /// Asks it to end in good order. PostgreSQL takes the usual SIGTERM as "stop when the last client has left" and
     /// refuses new clients. With services that keep their connections, it would never stop.
-    public static void askToEnd(String part, ProcessHandle process) {
-        if (part.equals(Ports.POSTGRES)) {
-            send("INT", process);
+    public static void askToEnd(String process, ProcessHandle handle) {
+        if (process.equals(Ports.POSTGRES)) {
+            send("INT", handle);
         } else {
-            process.destroy();
+            handle.destroy();
         }
     }
 
     /// @param name without its `SIG`: `STOP`
-    public static void send(String name, ProcessHandle process) {
+    public static void send(String name, ProcessHandle handle) {
         try {
-            new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
+            new ProcessBuilder("kill", "-" + name, String.valueOf(handle.pid()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()

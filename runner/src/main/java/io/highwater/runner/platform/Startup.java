@@ -10,18 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Starts parts as [Progress] says, and tells how far they are. It never gives up: if the start stands still, it says
-/// why and goes on waiting.
+/// Starts processes as [Progress] says, and tells how far they are. It never gives up: if the start stands still, it
+/// says why and goes on waiting.
 ///
 /// Thread-safety: none.
 final class Startup {
     private static final long POLL_MS = 200;
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(2);
     private static final Duration TELL_EVERY = Duration.ofSeconds(15);
-    private static final int LINES_OF_A_SICK_PART = 15;
+    private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
 
-    /// One more than cores, because each part also waits for the database and the brokers.
+    /// One more than cores, because each process also waits for the database and the brokers.
     private static final int SERVICES_AT_ONCE = Runtime.getRuntime().availableProcessors() + 1;
 
     private final long beginNs = System.nanoTime();
@@ -46,13 +46,13 @@ final class Startup {
     }
 
     /// All at once, because the brokers need each other. Returns whether all are healthy, false if asked to stop.
-    boolean startInfrastructure(List<SupervisedPart> parts) throws InterruptedException {
-        return start(parts, parts.size());
+    boolean startInfrastructure(List<SupervisedProcess> processes) throws InterruptedException {
+        return start(processes, processes.size());
     }
 
     /// In the order of the list. Returns whether all are healthy, false if asked to stop.
-    boolean startServices(List<SupervisedPart> parts) throws InterruptedException {
-        return start(parts, SERVICES_AT_ONCE);
+    boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
+        return start(processes, SERVICES_AT_ONCE);
     }
 
     void say(String line) {
@@ -65,8 +65,9 @@ final class Startup {
         return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - beginNs) / 1e9);
     }
 
-    private boolean start(List<SupervisedPart> parts, int atOnce) throws InterruptedException {
-        var progress = new Progress(parts.stream().map(SupervisedPart::name).toList(), atOnce, patience, now());
+    private boolean start(List<SupervisedProcess> processes, int atOnce) throws InterruptedException {
+        var progress =
+                new Progress(processes.stream().map(SupervisedProcess::name).toList(), atOnce, patience, now());
         var measuring = new Every(MEASURE_EVERY);
         var telling = new Every(TELL_EVERY);
         boolean stoodStill = false;
@@ -74,57 +75,58 @@ final class Startup {
             List<String> due = progress.takeDue(now());
             if (!due.isEmpty()) {
                 say("starting " + String.join(", ", due));
-                named(due, parts).forEach(SupervisedPart::start);
+                named(due, processes).forEach(SupervisedProcess::start);
             }
             if (stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
                 return false;
             }
             if (measuring.isDue()) {
-                eachStarting(progress, parts, part -> measure(part, progress));
+                eachStarting(progress, processes, process -> measure(process, progress));
             }
-            eachStarting(progress, parts, part -> checkHealth(part, progress));
+            eachStarting(progress, processes, process -> checkHealth(process, progress));
             if (!stoodStill && progress.standsStill(now())) {
                 stoodStill = true;
-                say(diagnosis(named(progress.parts(State.IDLE), parts)));
+                say(diagnosis(named(progress.processes(State.IDLE), processes)));
                 report.end(StartReport.Outcome.STANDS_STILL);
             } else if (!stoodStill && !progress.isDone() && telling.isDue()) {
-                say(overview(progress, parts));
+                say(overview(progress, processes));
             }
         }
         return true;
     }
 
-    private static void eachStarting(Progress progress, List<SupervisedPart> parts, Consumer<SupervisedPart> action) {
-        named(progress.parts(State.WORKING, State.IDLE), parts).forEach(action);
+    private static void eachStarting(
+            Progress progress, List<SupervisedProcess> processes, Consumer<SupervisedProcess> action) {
+        named(progress.processes(State.WORKING, State.IDLE), processes).forEach(action);
     }
 
-    private static void measure(SupervisedPart part, Progress progress) {
-        if (part.isPreparing()) {
-            progress.preparing(part.name(), now());
+    private static void measure(SupervisedProcess process, Progress progress) {
+        if (process.isPreparing()) {
+            progress.preparing(process.name(), now());
         } else {
-            progress.measured(part.name(), part.processorTime(), part.restarts(), now());
+            progress.measured(process.name(), process.processorTime(), process.restarts(), now());
         }
     }
 
-    private void checkHealth(SupervisedPart part, Progress progress) {
-        if (part.part().health().isWell()) {
-            progress.healthy(part.name(), now());
-            say("%s is healthy after %s".formatted(part.name(), elapsed()));
+    private void checkHealth(SupervisedProcess process, Progress progress) {
+        if (process.spec().health().isWell()) {
+            progress.healthy(process.name(), now());
+            say("%s is healthy after %s".formatted(process.name(), elapsed()));
         }
     }
 
-    private String overview(Progress progress, List<SupervisedPart> parts) {
-        return named(progress.parts(State.WORKING, State.IDLE), parts).stream()
-                .map(part -> progress.parts(State.IDLE).contains(part.name())
+    private String overview(Progress progress, List<SupervisedProcess> processes) {
+        return named(progress.processes(State.WORKING, State.IDLE), processes).stream()
+                .map(process -> progress.processes(State.IDLE).contains(process.name())
                         ? "%s (%s)"
                                 .formatted(
-                                        part.name(),
-                                        shortened(part.part().health().complaint()))
-                        : part.name())
+                                        process.name(),
+                                        shortened(process.spec().health().complaint()))
+                        : process.name())
                 .collect(Collectors.joining(
                         ", ",
                         "%s of %s healthy after %s; starting: "
-                                .formatted(progress.parts(State.HEALTHY).size(), parts.size(), elapsed()),
+                                .formatted(progress.processes(State.HEALTHY).size(), processes.size(), elapsed()),
                         ""));
     }
 
@@ -132,24 +134,26 @@ final class Startup {
         return complaint.length() <= COMPLAINT_WIDTH ? complaint : complaint.substring(0, COMPLAINT_WIDTH) + "...";
     }
 
-    private String diagnosis(List<SupervisedPart> sick) {
+    private String diagnosis(List<SupervisedProcess> sick) {
         var message = new StringBuilder("no progress for %s s:".formatted(patience.toSeconds()));
-        for (SupervisedPart part : sick) {
-            Path log = directory.log(part.name());
+        for (SupervisedProcess process : sick) {
+            Path log = directory.log(process.name());
             message.append("\n%s (started %s times): %s; its log ends:\n%s\nread on in %s"
                     .formatted(
-                            part.name(),
-                            part.restarts() + 1,
-                            part.part().health().complaint(),
-                            Logs.lastLines(log, LINES_OF_A_SICK_PART),
+                            process.name(),
+                            process.restarts() + 1,
+                            process.spec().health().complaint(),
+                            Logs.lastLines(log, LINES_OF_A_SICK_PROCESS),
                             log));
         }
-        return message.append("\nThe other parts run on, and the start goes on as soon as it can.")
+        return message.append("\nThe other processes run on, and the start goes on as soon as it can.")
                 .toString();
     }
 
-    private static List<SupervisedPart> named(List<String> names, List<SupervisedPart> parts) {
-        return parts.stream().filter(part -> names.contains(part.name())).toList();
+    private static List<SupervisedProcess> named(List<String> names, List<SupervisedProcess> processes) {
+        return processes.stream()
+                .filter(process -> names.contains(process.name()))
+                .toList();
     }
 
     private static long now() {

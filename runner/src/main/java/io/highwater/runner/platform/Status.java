@@ -5,42 +5,42 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How each part of the platform with these ports is.
+/// How each process of the platform with these ports is.
 public final class Status {
-    private final List<Part> parts;
+    private final List<ProcessSpec> processes;
     private final RunDirectory directory;
 
     public Status(Installation installation, RunDirectory directory, Ports ports) {
-        this.parts = new Parts(installation, ports).all();
+        this.processes = new Processes(installation, ports).all();
         this.directory = directory;
     }
 
-    /// What is wrong, by part; empty when all are healthy.
+    /// What is wrong, by process; empty when all are healthy.
     Map<String, String> complaints() {
         var complaints = new LinkedHashMap<String, String>();
-        for (Part part : parts) {
-            String complaint = part.health().complaint();
+        for (ProcessSpec process : processes) {
+            String complaint = process.health().complaint();
             if (!complaint.isEmpty()) {
-                complaints.put(part.name(), complaint);
+                complaints.put(process.name(), complaint);
             }
         }
         return complaints;
     }
 
-    /// Prints one line a part; returns 0 only if all are healthy.
+    /// Prints one line a process; returns 0 only if all are healthy.
     public int print(PrintStream out) {
         Map<String, String> complaints = complaints();
         long all = 0;
-        for (Part part : parts) {
-            String complaint = complaints.get(part.name());
-            long memory = directory.process(part.name()).map(Memory::of).orElse(0L);
+        for (ProcessSpec process : processes) {
+            String complaint = complaints.get(process.name());
+            long memory = directory.handle(process.name()).map(Memory::of).orElse(0L);
             all += memory;
             out.printf(
                     "%-32s %-8s %8s  %s%n",
-                    part.name(),
+                    process.name(),
                     complaint == null ? "healthy" : "SICK",
                     megabytes(memory),
-                    complaint == null ? part.url() : complaint);
+                    complaint == null ? process.url() : complaint);
         }
         if (all > 0) {
             out.printf("%-32s %-8s %8s%n", "memory of all", "", megabytes(all));
@@ -52,9 +52,9 @@ public final class Status {
         return memory == 0 ? "" : memory + " MB";
     }
 
-    static String table(List<Part> parts) {
+    static String table(List<ProcessSpec> processes) {
         var table = new StringBuilder();
-        parts.forEach(part -> table.append("  %-32s %s%n".formatted(part.name(), part.url())));
+        processes.forEach(process -> table.append("  %-32s %s%n".formatted(process.name(), process.url())));
         return table.toString().stripTrailing();
     }
 }

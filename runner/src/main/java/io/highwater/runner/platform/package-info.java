@@ -1,4 +1,4 @@
-/// The parts of the platform as processes: what they are, how they are started, watched and stopped.
+/// The processes of the platform: what they are, how they are started, watched and stopped.
 @NullMarked
 package io.highwater.runner.platform;
 

@@ -17,12 +17,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What one part may do. Its name is also that of its Kafka user and of its consumer group.
+/// What one process may do. Its name is also that of its Kafka user and of its consumer group.
 ///
-/// @param role     its user in PostgreSQL, which owns the database of that name; empty for a part without one
+/// @param role     its user in PostgreSQL, which owns the database of that name; empty for a process without one
 /// @param reads    the topics that it consumes; it may write their dead letters
 /// @param declares the topics of its outbox; it may create them, and only the relay may write them
-record Account(String part, String role, List<String> reads, List<String> declares) {
+record Account(String process, String role, List<String> reads, List<String> declares) {
     private static final List<String> OF_NOTIFICATIONS = List.of(Topics.NOTIFICATIONS_DLQ, Topics.NOTIFICATIONS_PARKED);
 
     static final List<Account> ALL = List.of(
@@ -71,23 +71,24 @@ record Account(String part, String role, List<String> reads, List<String> declar
         for (String topic : reads) {
             acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.READ));
             acls.addAll(onTopic(topic + DeadLetterTopics.SUFFIX, AclOperation.CREATE, AclOperation.WRITE));
-            acls.add(allow(new ResourcePattern(ResourceType.GROUP, part, PatternType.LITERAL), AclOperation.READ));
+            acls.add(allow(new ResourcePattern(ResourceType.GROUP, process, PatternType.LITERAL), AclOperation.READ));
         }
-        if (PREFIXES.containsKey(part)) {
+        if (PREFIXES.containsKey(process)) {
             for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
-                acls.add(allow(new ResourcePattern(type, PREFIXES.get(part), PatternType.PREFIXED), AclOperation.ALL));
+                acls.add(allow(
+                        new ResourcePattern(type, PREFIXES.get(process), PatternType.PREFIXED), AclOperation.ALL));
             }
         }
-        if (part.equals(Ports.RELAY)) {
+        if (process.equals(Ports.RELAY)) {
             ALL.stream()
                     .flatMap(account -> account.declares.stream())
                     .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));
             acls.addAll(onTopic("__outbox_positions", AclOperation.READ));
             acls.add(allow(
-                    new ResourcePattern(ResourceType.TRANSACTIONAL_ID, part + "-", PatternType.PREFIXED),
+                    new ResourcePattern(ResourceType.TRANSACTIONAL_ID, process + "-", PatternType.PREFIXED),
                     AclOperation.WRITE));
         }
-        if (part.equals(Ports.CONSOLE)) {
+        if (process.equals(Ports.CONSOLE)) {
             acls.addAll(ofConsole());
         }
         return acls;
@@ -115,6 +116,7 @@ record Account(String part, String role, List<String> reads, List<String> declar
     }
 
     private AclBinding allow(ResourcePattern pattern, AclOperation operation) {
-        return new AclBinding(pattern, new AccessControlEntry("User:" + part, "*", operation, AclPermissionType.ALLOW));
+        return new AclBinding(
+                pattern, new AccessControlEntry("User:" + process, "*", operation, AclPermissionType.ALLOW));
     }
 }

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/// The folder with the keys and passwords of a platform. Only its owner can read it. Each part has a folder in it with
-/// what that part needs, so that a container sees no more.
+/// The folder with the keys and passwords of a platform. Only its owner can read it. Each process has a folder in it
+/// with what that process needs, so that a container sees no more.
 public record Secrets(Path folder) {
     /// The brokers' super user, for the nodes themselves and for the runner's commands.
     static final String ADMIN = "admin";
@@ -40,7 +40,7 @@ public record Secrets(Path folder) {
     public void generatePasswords() {
         var passwords = new TreeMap<>(isSecured() ? properties(PASSWORDS) : Map.<String, String>of());
         var names = new ArrayList<>(List.of("redis", "authority", "connect", "kafka." + ADMIN, "postgres.postgres"));
-        Account.ALL.forEach(account -> names.add("kafka." + account.part()));
+        Account.ALL.forEach(account -> names.add("kafka." + account.process()));
         Account.inPostgres().forEach(account -> names.add("postgres." + account.role()));
         var random = new SecureRandom();
         for (String name : names) {
@@ -65,7 +65,7 @@ public record Secrets(Path folder) {
 
     /// The client properties of the brokers' super user; none on a platform that is not secured.
     public Map<String, String> kafkaLogin() {
-        return has(PartSettings.ADMIN) ? properties(PartSettings.ADMIN) : Map.of();
+        return has(ProcessSettings.ADMIN) ? properties(ProcessSettings.ADMIN) : Map.of();
     }
 
     /// A file, if it has been written.

@@ -32,7 +32,7 @@ public record Tokens(Secrets secrets) {
 
     /// Whether the services of this platform ask for tokens.
     public boolean areNeeded() {
-        return secrets.has(PartSettings.of(Ports.ORDER));
+        return secrets.has(ProcessSettings.of(Ports.ORDER));
     }
 
     /// What the runner's commands send: `HIGHWATER_TOKEN`, else a token of an operator where one is needed.

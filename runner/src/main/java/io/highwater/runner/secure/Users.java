@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaException;
 import org.postgresql.PGConnection;
 
-/// Creates the users and rights of the parts in the running servers. Repeating it changes only what has changed.
+/// Creates the users and ACLs of the processes in the running servers. Repeating it changes only what has changed.
 public record Users(Secrets secrets) {
     private static final int ITERATIONS = 4_096;
     private static final String WRONG_PASSWORD = "28P01";
@@ -28,7 +28,7 @@ public record Users(Secrets secrets) {
         try (var admin = Admin.create(client)) {
             admin.alterUserScramCredentials(Account.ALL.stream()
                             .<UserScramCredentialAlteration>map(account -> new UserScramCredentialUpsertion(
-                                    account.part(), scram, secrets.password("kafka." + account.part())))
+                                    account.process(), scram, secrets.password("kafka." + account.process())))
                             .toList())
                     .all()
                     .get();

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DisturbancesTest {
-    private static final List<String> PARTS = List.of("postgres", "redis", "broker", "order-service", "outbox-relay");
+    private static final List<String> PROCESSES =
+            List.of("postgres", "redis", "broker", "order-service", "outbox-relay");
     private static final int ROUND = 9;
 
     @Test
@@ -21,14 +22,14 @@ class DisturbancesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 45, 600})
-    void inTheTimeGivenEveryPartIsKilledAndSomeAreRestartedOrPaused(int seconds) {
+    void inTheTimeGivenEveryProcessIsKilledAndSomeAreRestartedOrPaused(int seconds) {
         for (var seed = 0; seed < 1_000; seed++) {
             var round = first(ROUND, seed, seconds);
 
             assertThat(round)
                     .filteredOn(each -> each.kind() == Kind.KILL)
-                    .extracting(Disturbance::part)
-                    .containsExactlyInAnyOrderElementsOf(PARTS);
+                    .extracting(Disturbance::process)
+                    .containsExactlyInAnyOrderElementsOf(PROCESSES);
             assertThat(round).extracting(Disturbance::kind).contains(Kind.RESTART, Kind.PAUSE);
             assertThat(round.getLast().at()).isLessThan(Duration.ofSeconds(seconds));
         }
@@ -47,13 +48,13 @@ class DisturbancesTest {
     }
 
     @Test
-    void onlyAPausedPartStandsStill() {
+    void onlyAPausedProcessStandsStill() {
         assertThat(first(100, 7, 600))
                 .allSatisfy(each -> assertThat(each.pause().isPositive()).isEqualTo(each.kind() == Kind.PAUSE));
     }
 
     private static List<Disturbance> first(int count, long seed, int seconds) {
-        var disturbances = new Disturbances(PARTS, seed, Duration.ofSeconds(seconds));
+        var disturbances = new Disturbances(PROCESSES, seed, Duration.ofSeconds(seconds));
         return Stream.generate(disturbances::next).limit(count).toList();
     }
 }

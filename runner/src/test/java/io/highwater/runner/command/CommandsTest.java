@@ -102,7 +102,7 @@ class CommandsTest {
                 "up --detatch               | 'up' has no option '--detatch'. Did you mean '--detach'?",
                 "--quickly                  | there is no option '--quickly'",
                 "down order-service         | 'down' takes no argument 'order-service'",
-                "kill                       | PART",
+                "kill                       | PROCESS",
                 "move                       | --to",
                 "up --port-offset many      | a number from 0 to 50000 is needed but got 'many'",
                 "up --port broker           | NAME=NUMBER",

@@ -16,7 +16,7 @@ class PersistenceTest {
 
         int answer = persistence.ask(() -> {
             if (asked.incrementAndGet() < 3) {
-                throw new PlatformException("away");
+                throw new PlatformException("down");
             }
             return 42;
         });
@@ -30,10 +30,10 @@ class PersistenceTest {
         var persistence = new Persistence(Duration.ZERO);
 
         assertThatThrownBy(() -> persistence.ask(() -> {
-                    throw new PlatformException("away");
+                    throw new PlatformException("down");
                 }))
                 .isInstanceOf(PlatformException.class)
-                .hasMessage("away");
+                .hasMessage("down");
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/// What the compose file and the runner cannot read from one place: the parts' names, and those of their settings.
+/// What the compose file and the runner cannot read from one place: the processes' names, and those of their settings.
 class ComposeFileTest {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
 
@@ -28,34 +28,35 @@ class ComposeFileTest {
 
     private String file = "";
     private Map<String, Map<String, Object>> services = Map.of();
-    private List<Part> parts = List.of();
+    private List<ProcessSpec> processes = List.of();
 
     @BeforeEach
     void read() throws IOException {
         file = Files.readString(CHECKOUT.resolve("docker-compose.yml"));
         Map<String, Map<String, Map<String, Object>>> content = new Yaml().load(file);
         services = content.getOrDefault("services", Map.of());
-        parts = new Parts(
+        processes = new Processes(
                         new Installation(CHECKOUT, new RunDirectory(data)),
                         Ports.of(0, Map.of()).withConnect(0))
                 .all();
     }
 
     @Test
-    void everyPartIsAContainerOfItsName() {
-        assertThat(services).containsKeys(parts.stream().map(Part::name).toArray(String[]::new));
+    void everyProcessIsAContainerOfItsName() {
+        assertThat(services)
+                .containsKeys(processes.stream().map(ProcessSpec::name).toArray(String[]::new));
     }
 
     @Test
     void aServiceIsToldTheSameInAContainerAsInAProcess() {
-        for (Part part : parts) {
-            if (part.kind() == Part.Kind.SERVICE) {
-                var told = new TreeSet<>(environment(part.name()).keySet());
+        for (ProcessSpec process : processes) {
+            if (process.kind() == ProcessSpec.Kind.SERVICE) {
+                var told = new TreeSet<>(environment(process.name()).keySet());
                 told.removeAll(ONLY_IN_CONTAINERS);
                 // A process has them from the runner's environment.
                 told.removeIf(name -> name.startsWith("HIGHWATER_KAFKA_") || name.startsWith("SPRING_SECURITY_"));
 
-                assertThat(part.environment().keySet()).as(part.name()).containsAll(withoutModes(told));
+                assertThat(process.environment().keySet()).as(process.name()).containsAll(withoutModes(told));
             }
         }
     }

@@ -20,14 +20,14 @@ class NarratorTest {
     Path root;
 
     @Test
-    void logsOfAPartThatNeverStopsStayBounded() throws IOException {
+    void logsOfAProcessThatNeverStopsStayBounded() throws IOException {
         var directory = new RunDirectory(root);
         directory.rotateLog("broker");
         var narrator = new Narrator(directory, List.of("broker"), MOST_BYTES);
 
-        try (var part = Files.newOutputStream(directory.log("broker"), StandardOpenOption.APPEND)) {
+        try (var process = Files.newOutputStream(directory.log("broker"), StandardOpenOption.APPEND)) {
             for (int line = 0; line < 3_000; line++) {
-                part.write("line %s\n".formatted(line).getBytes(UTF_8));
+                process.write("line %s\n".formatted(line).getBytes(UTF_8));
                 if (line % 100 == 0) {
                     narrator.poll();
                 }

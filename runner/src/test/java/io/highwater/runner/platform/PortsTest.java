@@ -30,7 +30,7 @@ class PortsTest {
     }
 
     @Test
-    void aPartThatIsNotThereIsNamedWithThoseThatAre() {
+    void aProcessThatIsNotThereIsNamedWithThoseThatAre() {
         assertThatThrownBy(() -> Ports.of(0, Map.of("brokre", 5_555)))
                 .isInstanceOf(PlatformException.class)
                 .hasMessageContaining("'brokre'")

@@ -11,7 +11,7 @@ class ProgressTest {
     private final Progress progress = new Progress(List.of("a", "b", "c"), 2, ofSeconds(60), at(0));
 
     @Test
-    void theNextPartStartsWhenOneIsHealthy() {
+    void theNextProcessStartsWhenOneIsHealthy() {
         assertThat(progress.takeDue(at(0))).containsExactly("a", "b");
         assertThat(progress.takeDue(at(1))).isEmpty();
 
@@ -21,7 +21,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPartThatOnlyWaitsMakesRoomForTheNext() {
+    void aProcessThatOnlyWaitsMakesRoomForTheNext() {
         progress.takeDue(at(0));
 
         progress.measured("a", ofMillis(20), 0, at(2));
@@ -30,7 +30,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPartWithATenthOfACoreIsWaitedForFarBeyondThePatience() {
+    void aProcessWithATenthOfACoreIsWaitedForFarBeyondThePatience() {
         onlyTheFirstIsLeft();
 
         for (int second = 2; second <= 600; second += 2) {
@@ -51,7 +51,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPartThatEndsAgainAndAgainMakesNoProgress() {
+    void aProcessThatEndsAgainAndAgainMakesNoProgress() {
         onlyTheFirstIsLeft();
 
         progress.measured("a", ofSeconds(50), 3, at(61));
@@ -60,7 +60,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPartThatSpinsMakesNoProgressForEver() {
+    void aProcessThatSpinsMakesNoProgressForEver() {
         onlyTheFirstIsLeft();
 
         for (int second = 2; second <= 250; second += 2) {

@@ -44,7 +44,7 @@ class RunDirectoryTest {
 
         directory.writePid("broker", ProcessHandle.current().pid());
 
-        assertThat(directory.process("broker")).contains(ProcessHandle.current());
+        assertThat(directory.handle("broker")).contains(ProcessHandle.current());
     }
 
     @Test
@@ -55,7 +55,7 @@ class RunDirectoryTest {
 
         directory.writePid("broker", gone.pid());
 
-        assertThat(directory.process("broker")).isEmpty();
+        assertThat(directory.handle("broker")).isEmpty();
     }
 
     @Test

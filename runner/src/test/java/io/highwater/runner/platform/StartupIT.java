@@ -25,11 +25,11 @@ class StartupIT {
         report.clear();
         var complaint = new AtomicReference<>("waits for its database");
         try (var narrator = new Narrator(directory, List.of(Ports.ORDER, Ports.SAGA))) {
-            var parts = List.of(
-                    new SupervisedPart(sleeper(Ports.ORDER, () -> ""), directory, narrator),
-                    new SupervisedPart(sleeper(Ports.SAGA, complaint::get), directory, narrator));
+            var processes = List.of(
+                    new SupervisedProcess(sleeper(Ports.ORDER, () -> ""), directory, narrator),
+                    new SupervisedProcess(sleeper(Ports.SAGA, complaint::get), directory, narrator));
             var startup = new Startup(directory, narrator, report, new CountDownLatch(1), Duration.ofSeconds(1));
-            var start = new FutureTask<>(() -> startup.startServices(parts));
+            var start = new FutureTask<>(() -> startup.startServices(processes));
             Thread.ofVirtual().start(start);
             try {
                 await().atMost(Duration.ofMinutes(2)).until(report::outcome, Optional::isPresent);
@@ -38,14 +38,14 @@ class StartupIT {
                 assertThat(report.lines())
                         .anyMatch(
                                 line -> line.startsWith("saga-orchestrator (started 1 times): waits for its database"));
-                assertThat(directory.parts()).containsExactly(Ports.ORDER, Ports.SAGA);
+                assertThat(directory.processes()).containsExactly(Ports.ORDER, Ports.SAGA);
 
                 complaint.set("");
 
                 assertThat(start.get()).isTrue();
             } finally {
                 start.cancel(true);
-                parts.forEach(SupervisedPart::stop);
+                processes.forEach(SupervisedProcess::stop);
             }
         }
     }
@@ -58,7 +58,7 @@ class StartupIT {
         assertThat(Health.Http.trouble("still joining\n")).isEqualTo("still joining");
     }
 
-    private static Part sleeper(String name, Health health) {
-        return new Part(name, Part.Kind.SERVICE, () -> List.of("sleep", "600"), Map.of(), health, "");
+    private static ProcessSpec sleeper(String name, Health health) {
+        return new ProcessSpec(name, ProcessSpec.Kind.SERVICE, () -> List.of("sleep", "600"), Map.of(), health, "");
     }
 }

@@ -4,7 +4,7 @@ import io.highwater.console.access.Operator;
 import io.highwater.console.audit.Audit;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.kafka.Brokers;
-import io.highwater.console.parts.Parts;
+import io.highwater.console.processes.Processes;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.shop.Orders;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The parts with their buttons, beside the cluster and the latest orders.
+/// The processes with their buttons, beside the cluster and the latest orders.
 @Controller
 @RequestMapping("/break")
 final class BreakItController {
@@ -24,14 +24,14 @@ final class BreakItController {
     private static final String BACK = "redirect:/break";
     private static final int LATEST_ORDERS = 8;
 
-    private final Parts parts;
+    private final Processes processes;
     private final Brokers brokers;
     private final Orders orders;
     private final Audit audit;
     private final Readings readings;
 
-    BreakItController(Parts parts, Brokers brokers, Orders orders, Audit audit, Readings readings) {
-        this.parts = parts;
+    BreakItController(Processes processes, Brokers brokers, Orders orders, Audit audit, Readings readings) {
+        this.processes = processes;
         this.brokers = brokers;
         this.orders = orders;
         this.audit = audit;
@@ -43,7 +43,7 @@ final class BreakItController {
         return new ModelAndView(
                 "break",
                 Map.of(
-                        "parts", readings.start(parts::all, "parts"),
+                        "processes", readings.start(processes::all, "processes"),
                         "cluster", readings.start(brokers::describe, "cluster"),
                         "latest", readings.start(() -> orders.list(operator, "", "", LATEST_ORDERS), "latest orders")));
     }
@@ -54,14 +54,14 @@ final class BreakItController {
             @PathVariable String name,
             @RequestParam long pid,
             @RequestParam(defaultValue = "false") boolean keepDown) {
-        parts.kill(name, pid, keepDown);
+        processes.kill(name, pid, keepDown);
         audit.record(operator, "Killed " + name + (keepDown ? " and kept it down" : ""), EXPERIMENT);
         return BACK;
     }
 
     @PostMapping("/{name}/start")
     String start(Operator operator, @PathVariable String name) {
-        parts.start(name);
+        processes.start(name);
         audit.record(operator, "Started " + name, EXPERIMENT);
         return BACK;
     }

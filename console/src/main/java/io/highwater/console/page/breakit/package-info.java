@@ -1,4 +1,4 @@
-/// Kills and starts parts, and shows what follows.
+/// Kills and starts processes, and shows what follows.
 @NullMarked
 package io.highwater.console.page.breakit;
 

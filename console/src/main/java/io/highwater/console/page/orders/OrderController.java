@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// One order with all that three services and the log know of it. Any of them may be away.
+/// One order with all that three services and the log know of it. Any of them may be down.
 @Controller
 final class OrderController {
     /// Until then, late events and notifications are expected.

@@ -36,7 +36,8 @@ final class FcmRefusals implements Refusals {
             case "INVALID_ARGUMENT" ->
                 isAboutToken(error) ? new SendResult.Permanent(cause) : new SendResult.Misconfigured(cause);
 
-            // Our project: the key of another one, no right to send, the API is not enabled, Apple refuses our key.
+            // Our project: the key of another one, no permission to send, the API is not enabled, Apple refuses our
+            // key.
             case "SENDER_ID_MISMATCH", "PERMISSION_DENIED", "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR" ->
                 new SendResult.Misconfigured(cause);
 

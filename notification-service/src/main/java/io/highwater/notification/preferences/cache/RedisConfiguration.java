@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 class RedisConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConfiguration.class);
 
-    /// Commands to a Redis that is away fail at once, in place of queueing until it is back.
+    /// Commands to a Redis that is down fail at once, in place of queueing until it is back.
     @Bean
     LettuceClientOptionsBuilderCustomizer failFast() {
         return options -> options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);

@@ -32,7 +32,7 @@ class SharedStatementTest {
 
     @Test
     void aFailureReachesTheCallerAsItIs() {
-        var failure = new IllegalStateException("away");
+        var failure = new IllegalStateException("down");
         var statement = new SharedStatement<String, String>(_ -> {
             throw failure;
         });

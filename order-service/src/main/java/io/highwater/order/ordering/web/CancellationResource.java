@@ -10,7 +10,7 @@ import java.time.Instant;
 /// @param reason in the customer's words; may be empty
 /// @param detail what it means, and what can be done
 record CancellationResource(Outcome outcome, String reason, Instant requestedAt, String detail) {
-    /// The order's status tells: it either turned back or went on.
+    /// The order's status tells: the saga either compensated or went on.
     enum Outcome {
         REQUESTED,
         CANCELLED,

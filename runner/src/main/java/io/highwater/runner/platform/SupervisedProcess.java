@@ -11,48 +11,49 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One part and the thread that watches it: starts it, and starts it again with growing pauses when it ends by itself.
+/// One process and the thread that watches it: starts it, and starts it again with growing pauses when it ends by
+/// itself.
 ///
 /// Thread-safety: [#start] and [#stop] are called by one owner; all else by any thread.
-final class SupervisedPart {
+final class SupervisedProcess {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
 
-    /// A part that lived this long has recovered: its next end starts with the first pause again.
+    /// A process that lived this long has recovered: its next end starts with the first pause again.
     private static final Duration STEADY = Duration.ofSeconds(30);
 
     private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(45);
 
-    private final Part part;
+    private final ProcessSpec spec;
     private final RunDirectory directory;
     private final Narrator narrator;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final AtomicReference<@Nullable Process> process = new AtomicReference<>();
+    private final AtomicReference<@Nullable Process> current = new AtomicReference<>();
     private final AtomicInteger restarts = new AtomicInteger();
     private @Nullable Thread watcher;
 
-    SupervisedPart(Part part, RunDirectory directory, Narrator narrator) {
-        this.part = part;
+    SupervisedProcess(ProcessSpec spec, RunDirectory directory, Narrator narrator) {
+        this.spec = spec;
         this.directory = directory;
         this.narrator = narrator;
     }
 
-    Part part() {
-        return part;
+    ProcessSpec spec() {
+        return spec;
     }
 
     String name() {
-        return part.name();
+        return spec.name();
     }
 
-    /// Whether the runner still unpacks or initialises what the first process needs.
+    /// Whether the runner still unpacks or initialises what the first launch needs.
     boolean isPreparing() {
-        return process.get() == null && restarts.get() == 0;
+        return current.get() == null && restarts.get() == 0;
     }
 
-    /// Of its process and that one's children; zero while it has none.
+    /// With that of its children; zero while it is down.
     Duration processorTime() {
-        Process running = process.get();
+        Process running = current.get();
         if (running == null || !running.isAlive()) {
             return Duration.ZERO;
         }
@@ -66,15 +67,15 @@ final class SupervisedPart {
     }
 
     void start() {
-        directory.rotateLog(part.name());
-        new Holds(directory).offer(part);
-        watcher = Thread.ofPlatform().name("watch-" + part.name()).start(this::watch);
+        directory.rotateLog(spec.name());
+        new Holds(directory).offer(spec);
+        watcher = Thread.ofPlatform().name("watch-" + spec.name()).start(this::watch);
     }
 
     /// Asks it to end, waits, and kills it if it does not listen.
     void stop() {
         stopping.countDown();
-        Process running = process.get();
+        Process running = current.get();
         if (running != null) {
             terminate(running);
         }
@@ -103,7 +104,7 @@ final class SupervisedPart {
             pause = lived.compareTo(STEADY) > 0 ? FIRST_PAUSE : pause;
             restarts.incrementAndGet();
             narrator.say(String.format(
-                    Locale.ROOT, "%s %s; starting it again in %.1f s", part.name(), end, pause.toMillis() / 1e3));
+                    Locale.ROOT, "%s %s; starting it again in %.1f s", spec.name(), end, pause.toMillis() / 1e3));
             if (pauseUnlessStopping(pause)) {
                 return;
             }
@@ -114,11 +115,11 @@ final class SupervisedPart {
     /// Returns whether it was held.
     private boolean waitWhileHeld(String end) {
         var holds = new Holds(directory);
-        if (!holds.isHeld(part)) {
+        if (!holds.isHeld(spec)) {
             return false;
         }
-        narrator.say("%s %s; it stays down until it is started in the console".formatted(part.name(), end));
-        while (holds.isHeld(part)) {
+        narrator.say("%s %s; it stays down until it is started in the console".formatted(spec.name(), end));
+        while (holds.isHeld(spec)) {
             if (pauseUnlessStopping(FIRST_PAUSE)) {
                 break;
             }
@@ -129,14 +130,14 @@ final class SupervisedPart {
     /// Runs the program to its end and says how it ended.
     private String runOnce() {
         try {
-            Process started = launch(part.command().prepare());
-            process.set(started);
-            directory.writePid(part.name(), started.pid());
+            Process started = launch(spec.command().prepare());
+            current.set(started);
+            directory.writePid(spec.name(), started.pid());
             if (isStopping()) {
                 terminate(started);
             }
             int exitCode = started.waitFor();
-            directory.removePid(part.name());
+            directory.removePid(spec.name());
             return exitCode > 128 ? "was killed by signal " + (exitCode - 128) : "ended with exit code " + exitCode;
         } catch (IOException | PlatformException e) {
             return "could not be started: " + e.getMessage();
@@ -150,22 +151,22 @@ final class SupervisedPart {
         var builder = new ProcessBuilder(command)
                 .directory(directory.folder("run").toFile())
                 .redirectErrorStream(true)
-                // To a file, not a pipe: a runner that dies does not take its parts' output, and so them, with it.
+                // To a file, not a pipe: a runner that dies does not take its processes' output, and so them, with it.
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.log(part.name()).toFile()));
-        // An empty variable would hide what the part's own file says.
-        part.environment()
+                        directory.log(spec.name()).toFile()));
+        // An empty variable would hide what the process's own file says.
+        spec.environment()
                 .forEach(
                         (name, value) -> builder.environment().compute(name, (_, _) -> value.isEmpty() ? null : value));
         return builder.start();
     }
 
     private void terminate(Process running) {
-        Signals.askToEnd(part.name(), running.toHandle());
+        Signals.askToEnd(spec.name(), running.toHandle());
         try {
             if (!running.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
                 narrator.say(
-                        "%s did not stop in %s s and is killed".formatted(part.name(), PATIENCE_TO_STOP.toSeconds()));
+                        "%s did not stop in %s s and is killed".formatted(spec.name(), PATIENCE_TO_STOP.toSeconds()));
                 running.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {

@@ -1,13 +1,13 @@
-package io.highwater.console.parts;
+package io.highwater.console.processes;
 
 /// One process of the platform.
 ///
 /// @param pid 0 while it does not run
-public record Part(String name, State state, long pid) {
+public record ProcessStatus(String name, State state, long pid) {
     /// How it is.
     public enum State {
         HEALTHY,
-        /// It runs, but is starting or misses another part.
+        /// It runs, but is starting or misses another process.
         NOT_READY,
         /// The runner is about to start it.
         RESTARTING,

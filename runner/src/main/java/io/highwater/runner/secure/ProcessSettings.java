@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Writes the file with which each part starts, so that no secret is in a command line. Each start writes them anew.
+/// Writes the file with which each process starts, so that no secret is in a command line. Each start writes them anew.
 ///
 /// @param listeners the names of the bundled brokers' listeners; empty when the platform uses another cluster
-public record PartSettings(Secrets secrets, List<String> listeners) {
+public record ProcessSettings(Secrets secrets, List<String> listeners) {
     public static final String BROKER = "broker/broker.properties";
     public static final String REDIS = "redis/password.conf";
 
@@ -24,8 +24,8 @@ public record PartSettings(Secrets secrets, List<String> listeners) {
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
     /// The file of a service.
-    public static String of(String part) {
-        return part + "/application.properties";
+    public static String of(String process) {
+        return process + "/application.properties";
     }
 
     /// @param isExposed whether other machines reach the services, which then need tokens even without `--secure`
@@ -45,9 +45,9 @@ public record PartSettings(Secrets secrets, List<String> listeners) {
         }
         for (Account account : Account.ALL) {
             if (secrets.isSecured() || isExposed) {
-                secrets.write(of(account.part()), service(account));
+                secrets.write(of(account.process()), service(account));
             } else {
-                secrets.remove(of(account.part()));
+                secrets.remove(of(account.process()));
             }
         }
     }
@@ -68,14 +68,14 @@ public record PartSettings(Secrets secrets, List<String> listeners) {
                     account.isRelay() ? "highwater.relay.password" : "spring.datasource.password",
                     secrets.password("postgres." + account.role()));
         }
-        if (account.part().equals(Ports.CONNECT)) {
+        if (account.process().equals(Ports.CONNECT)) {
             settings.put("highwater.connect.password", secrets.password("connect"));
         }
         if (account.usesRedis()) {
             settings.put("spring.data.redis.password", secrets.password("redis"));
         }
         if (!listeners.isEmpty()) {
-            kafkaLogin(account.part(), "SCRAM-SHA-512")
+            kafkaLogin(account.process(), "SCRAM-SHA-512")
                     .forEach((key, value) -> settings.put("highwater.kafka." + key, value));
         }
         return settings;

@@ -1,9 +1,9 @@
 package io.highwater.runner.platform;
 
-import io.highwater.runner.platform.Part.Kind;
+import io.highwater.runner.platform.ProcessSpec.Kind;
 import io.highwater.runner.postgres.PostgresServer;
 import io.highwater.runner.redis.RedisServer;
-import io.highwater.runner.secure.PartSettings;
+import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Users;
 import java.net.InetAddress;
@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What the platform consists of: the runner's counterpart of the compose file.
-final class Parts {
+final class Processes {
     private static final String HEALTH = "/actuator/health";
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
-    /// How many brokers vote for the controller: with three, one may be away.
+    /// How many brokers vote for the controller: with three, one may be down.
     static final int VOTERS = 3;
 
     /// First what an order needs. The relay waits for the migrations of the five services before it.
@@ -45,16 +45,16 @@ final class Parts {
     private final Launcher launcher;
     private final SharedSettings settings = SharedSettings.read(System.getenv());
 
-    Parts(Installation installation, Ports ports) {
+    Processes(Installation installation, Ports ports) {
         this.installation = installation;
         this.ports = ports;
         this.launcher = new Launcher(installation);
         this.secrets = installation.directory().secrets();
     }
 
-    /// Writes what the parts read when they start.
+    /// Writes what the processes read when they start.
     void writeSecrets() throws InterruptedException {
-        new PartSettings(secrets, ports.isBrokerBundled() ? List.of(SECURED_LISTENER) : List.of())
+        new ProcessSettings(secrets, ports.isBrokerBundled() ? List.of(SECURED_LISTENER) : List.of())
                 .write(!InetAddress.ofLiteral(settings.listenAddress()).isLoopbackAddress());
     }
 
@@ -68,17 +68,17 @@ final class Parts {
         }
     }
 
-    List<Part> all() {
-        var parts = new ArrayList<>(List.of(console(), postgres(), redis()));
-        parts.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
-        parts.addAll(services());
+    List<ProcessSpec> all() {
+        var processes = new ArrayList<>(List.of(console(), postgres(), redis()));
+        processes.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
+        processes.addAll(services());
         if (ports.hasConnect()) {
-            parts.add(connectWorker());
+            processes.add(connectWorker());
         }
-        return List.copyOf(parts);
+        return List.copyOf(processes);
     }
 
-    private List<Part> services() {
+    private List<ProcessSpec> services() {
         return List.of(
                 service(Ports.ORDER, Ports.ORDER, "/orders?userId=alice"),
                 service(Ports.INVENTORY, Ports.INVENTORY, "/stock"),
@@ -95,16 +95,16 @@ final class Parts {
     }
 
     /// Without huge pages and the second compiler: it has little work, and they take memory.
-    private Part console() {
+    private ProcessSpec console() {
         int port = ports.of(Ports.CONSOLE);
         Addresses services = Addresses.local(ports);
         Map<String, String> environment = environment(port);
         environment.put("HIGHWATER_CONSOLE_ORDER_SERVICE", services.of(Ports.ORDER));
         environment.put("HIGHWATER_CONSOLE_SAGA_ORCHESTRATOR", services.of(Ports.SAGA));
         environment.put("HIGHWATER_CONSOLE_NOTIFICATION_SERVICE", services.of(Ports.NOTIFICATION));
-        // Every part works in that folder.
+        // Every process works in that folder.
         environment.put("HIGHWATER_CONSOLE_RUN_DIRECTORY", ".");
-        return new Part(
+        return new ProcessSpec(
                 Ports.CONSOLE,
                 Kind.SERVICE,
                 () -> {
@@ -117,7 +117,7 @@ final class Parts {
                 services.of(Ports.CONSOLE));
     }
 
-    private Part connectWorker() {
+    private ProcessSpec connectWorker() {
         int port = ports.of(Ports.CONNECT);
         Map<String, String> environment = environment(port);
         // Its REST API runs any connector, so other machines never reach it.
@@ -128,7 +128,7 @@ final class Parts {
         environment.put(
                 "HIGHWATER_CONNECT_SECRETS",
                 secrets.folder().resolve(Ports.CONNECT).toString());
-        return new Part(
+        return new ProcessSpec(
                 Ports.CONNECT,
                 Kind.SERVICE,
                 () -> {
@@ -146,10 +146,10 @@ final class Parts {
                 installation.directory().folder("postgres"), installation.postgresSettings(), ports.of(Ports.POSTGRES));
     }
 
-    private Part postgres() {
+    private ProcessSpec postgres() {
         int port = ports.of(Ports.POSTGRES);
         var server = postgresServer();
-        return new Part(
+        return new ProcessSpec(
                 Ports.POSTGRES,
                 Kind.INFRASTRUCTURE,
                 server::prepare,
@@ -158,15 +158,15 @@ final class Parts {
                 "jdbc:postgresql://localhost:" + port + "/orders");
     }
 
-    private Part redis() {
+    private ProcessSpec redis() {
         int port = ports.of(Ports.REDIS);
         var server = new RedisServer(installation.directory().folder("redis"), installation.redisSettings(), port);
-        return new Part(
+        return new ProcessSpec(
                 Ports.REDIS,
                 Kind.INFRASTRUCTURE,
                 () -> {
                     var command = new ArrayList<>(server.prepare());
-                    secrets.file(PartSettings.REDIS)
+                    secrets.file(ProcessSettings.REDIS)
                             .ifPresent(file -> command.addAll(List.of("--include", file.toString())));
                     return command;
                 },
@@ -176,14 +176,14 @@ final class Parts {
     }
 
     /// The bundled brokers. The first three vote for the controller.
-    List<Part> brokers() {
+    List<ProcessSpec> brokers() {
         return ports.brokers().stream().map(this::broker).toList();
     }
 
-    Part broker(String name) {
+    ProcessSpec broker(String name) {
         int port = ports.of(name);
         int httpPort = ports.of(Ports.http(name));
-        return new Part(
+        return new ProcessSpec(
                 name,
                 Kind.INFRASTRUCTURE,
                 () -> {
@@ -196,7 +196,7 @@ final class Parts {
                         command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off,cds=off"));
                     }
                     command.addAll(List.of("-jar", jar.toString()));
-                    secrets.file(PartSettings.BROKER).ifPresent(file -> command.add(file.toString()));
+                    secrets.file(ProcessSettings.BROKER).ifPresent(file -> command.add(file.toString()));
                     brokerSettings(name)
                             .forEach((key, value) -> command.addAll(List.of("--override", key + "=" + value)));
                     return command;
@@ -232,8 +232,8 @@ final class Parts {
     }
 
     /// The external cluster: checked, never started or stopped.
-    private Part cluster() {
-        return new Part(
+    private ProcessSpec cluster() {
+        return new ProcessSpec(
                 Ports.BROKER,
                 Kind.EXTERNAL,
                 List::of,
@@ -242,9 +242,9 @@ final class Parts {
                 ports.bootstrapServers() + " (not started here)");
     }
 
-    private Part service(String name, String program, String page, String... arguments) {
+    private ProcessSpec service(String name, String program, String page, String... arguments) {
         int port = ports.of(name);
-        return new Part(
+        return new ProcessSpec(
                 name,
                 Kind.SERVICE,
                 () -> {
@@ -263,21 +263,21 @@ final class Parts {
         var words = new ArrayList<>(
                 List.of("-Djava.io.tmpdir=" + installation.directory().folder("tmp")));
         words.addAll(launcher.arguments(program));
-        if (secrets.file(PartSettings.of(name)).isPresent()) {
+        if (secrets.file(ProcessSettings.of(name)).isPresent()) {
             // Relative to the working directory: Spring would split a path with a comma.
-            words.add("--spring.config.additional-location=file:../secrets/" + PartSettings.of(name));
+            words.add("--spring.config.additional-location=file:../secrets/" + ProcessSettings.of(name));
         }
         return words;
     }
 
     /// @param kind which options of the JVM it takes: a file's name in `infrastructure/java`
-    private List<String> plainJava(String kind, String part) {
+    private List<String> plainJava(String kind, String process) {
         return new ArrayList<>(List.of(
-                installation.java().toString(), "@" + installation.javaOptions(kind), "-Xmx" + settings.heap(part)));
+                installation.java().toString(), "@" + installation.javaOptions(kind), "-Xmx" + settings.heap(process)));
     }
 
-    private List<String> java(String kind, String part) {
-        var command = plainJava(kind, part);
+    private List<String> java(String kind, String process) {
+        var command = plainJava(kind, process);
         command.add("-XX:TieredStopAtLevel=" + (settings.compilesFully() ? 4 : 1));
         // Ten JVMs take turns on the cores, and each turn begins without translated addresses. Only Linux has the
         // option.

@@ -3,7 +3,7 @@ package io.highwater.runner.platform;
 import java.util.List;
 import java.util.Map;
 
-/// One process of the platform.
+/// How to run one process of the platform.
 ///
 /// @param name        its name in logs, pid files and options
 /// @param kind        infrastructure is started first and stopped last
@@ -11,16 +11,17 @@ import java.util.Map;
 /// @param environment variables for it beside the runner's own
 /// @param health      how to find out that it works
 /// @param url         what a person opens, or an empty text
-record Part(String name, Kind kind, Command command, Map<String, String> environment, Health health, String url) {
+record ProcessSpec(
+        String name, Kind kind, Command command, Map<String, String> environment, Health health, String url) {
 
-    Part {
+    ProcessSpec {
         environment = Map.copyOf(environment);
     }
 
     enum Kind {
         INFRASTRUCTURE,
         SERVICE,
-        /// An external part, which the platform only uses.
+        /// An external process, which the platform only uses.
         EXTERNAL
     }
 

@@ -1,5 +1,5 @@
 /// The processes that `./highwater up` supervises.
 @NullMarked
-package io.highwater.console.parts;
+package io.highwater.console.processes;
 
 import org.jspecify.annotations.NullMarked;

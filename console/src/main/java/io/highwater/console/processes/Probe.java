@@ -1,4 +1,4 @@
-package io.highwater.console.parts;
+package io.highwater.console.processes;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,7 +8,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 
-/// Asks a part on this machine whether it works.
+/// Asks a process on this machine whether it works.
 final class Probe {
     private static final int TIMEOUT_MS = 1_500;
 

@@ -1,4 +1,4 @@
-package io.highwater.console.parts;
+package io.highwater.console.processes;
 
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.settings.ConsoleSettings;
@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import org.springframework.stereotype.Component;
 
-/// Kills and starts parts through the runner's folder `run`. There `NAME.pid` names a process, `NAME.probe` says where
-/// it answers, and the runner does not restart a part while `NAME.hold` exists.
+/// Kills and starts processes through the runner's folder `run`. There `NAME.pid` names a process, `NAME.probe` says
+/// where it answers, and the runner does not restart a process while `NAME.hold` exists.
 @Component
-public final class Parts {
+public final class Processes {
     private static final String PROBE = ".probe";
     private static final String HOLD = ".hold";
     private static final int PROBES_AT_ONCE = 32;
 
     private final String folder;
 
-    Parts(ConsoleSettings settings) {
+    Processes(ConsoleSettings settings) {
         this.folder = settings.runDirectory();
     }
 
     /// By name; empty when no runner supervises the platform.
-    public List<Part> all() {
+    public List<ProcessStatus> all() {
         return names().stream()
                 .gather(Gatherers.mapConcurrent(PROBES_AT_ONCE, this::describe))
                 .toList();
@@ -38,7 +38,7 @@ public final class Parts {
     ///
     /// @param pid that the operator saw, so that a second click does not hit the successor
     public synchronized void kill(String name, long pid, boolean keepDown) {
-        ProcessHandle process = process(known(name))
+        ProcessHandle handle = handle(known(name))
                 .filter(running -> running.pid() == pid)
                 .orElseThrow(() -> ProblemException.conflict("This process of %s has ended already.".formatted(name)));
         if (keepDown) {
@@ -48,10 +48,10 @@ public final class Parts {
                 throw unusable(e);
             }
         }
-        process.destroyForcibly();
+        handle.destroyForcibly();
     }
 
-    /// Lets the runner start a part that was kept down.
+    /// Lets the runner start a process that was kept down.
     public synchronized void start(String name) {
         try {
             if (!Files.deleteIfExists(file(known(name) + HOLD))) {
@@ -64,7 +64,8 @@ public final class Parts {
 
     private String known(String name) {
         if (!names().contains(name)) {
-            throw ProblemException.missing("There is no part '%s' that the console can kill or start.".formatted(name));
+            throw ProblemException.missing(
+                    "There is no process '%s' that the console can kill or start.".formatted(name));
         }
         return name;
     }
@@ -86,26 +87,25 @@ public final class Parts {
         }
     }
 
-    private Part describe(String name) {
+    private ProcessStatus describe(String name) {
         if (Files.exists(file(name + HOLD))) {
-            return new Part(name, Part.State.KEPT_DOWN, 0);
+            return new ProcessStatus(name, ProcessStatus.State.KEPT_DOWN, 0);
         }
-        return process(name)
-                .map(process -> new Part(name, health(name), process.pid()))
-                .orElse(new Part(name, Part.State.RESTARTING, 0));
+        return handle(name)
+                .map(handle -> new ProcessStatus(name, health(name), handle.pid()))
+                .orElse(new ProcessStatus(name, ProcessStatus.State.RESTARTING, 0));
     }
 
-    private Part.State health(String name) {
+    private ProcessStatus.State health(String name) {
         return read(name + PROBE).map(URI::create).filter(Probe::succeeds).isPresent()
-                ? Part.State.HEALTHY
-                : Part.State.NOT_READY;
+                ? ProcessStatus.State.HEALTHY
+                : ProcessStatus.State.NOT_READY;
     }
 
     /// Only a child of the runner: the number in an old file may belong to another program by now.
-    private Optional<ProcessHandle> process(String name) {
+    private Optional<ProcessHandle> handle(String name) {
         return named("runner")
-                .flatMap(
-                        runner -> named(name).filter(process -> process.parent().equals(Optional.of(runner))));
+                .flatMap(runner -> named(name).filter(handle -> handle.parent().equals(Optional.of(runner))));
     }
 
     private Optional<ProcessHandle> named(String name) {
