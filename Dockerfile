@@ -87,7 +87,7 @@ COPY --from=build-services /layers/shared/ ./
 COPY --from=build-services /layers/${SERVICE}/dependencies/ ./
 COPY --from=build-services /layers/${SERVICE}/application/ ./
 RUN java @java.options -Xmx256m -XX:AOTCacheOutput=service.aot -Xlog:aot=off,cds=off \
-        -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -jar service.jar \
+        -Dspring.context.exit=onRefresh -Dspring.flyway.enabled=false -Dhighwater.schema.mode=none -jar service.jar \
     && ls -l service.aot
 USER 10001
 ENV HIGHWATER_HEAP=256m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080 \

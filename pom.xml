@@ -171,6 +171,26 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>highwater-outbox</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>highwater-listeners</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>highwater-saga-participant</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>highwater-service-defaults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>outbox-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

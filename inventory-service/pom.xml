@@ -23,7 +23,19 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>outbox-spring-boot-starter</artifactId>
+      <artifactId>highwater-outbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-listeners</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-saga-participant</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-service-defaults</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

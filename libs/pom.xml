@@ -17,9 +17,13 @@
     <module>event-contracts</module>
     <module>files</module>
     <module>kafka-access</module>
+    <module>listeners</module>
     <module>message-type</module>
     <module>outbox</module>
+    <module>outbox-starter</module>
     <module>rest-access</module>
+    <module>saga-participant</module>
+    <module>service-defaults</module>
     <module>testing/apache-kafka-testing</module>
     <module>testing/highwater-testcontainers</module>
     <module>testing/platform-testing</module>

@@ -1,5 +1,9 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.housekeeping.Expiry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -46,5 +50,21 @@ public final class Inbox {
                 .param("ids", messageIds.toArray(String[]::new))
                 .query(String.class)
                 .list());
+    }
+
+    /// Forgets messages that were handled more than `keep` ago.
+    public Expiry expiry(Duration keep, Clock clock) {
+        return new Expiry(
+                "inbox entries",
+                keep,
+                clock,
+                (before, limit) -> jdbc.sql("""
+                    DELETE FROM inbox_message WHERE ctid = ANY (ARRAY(
+                        SELECT ctid FROM inbox_message WHERE received_at < :before
+                        ORDER BY received_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
+                    """)
+                        .param("before", before.atOffset(ZoneOffset.UTC))
+                        .param("limit", limit)
+                        .update());
     }
 }

@@ -1,10 +1,8 @@
-/// Messages that leave exactly when a transaction commits, and arrive exactly once.
+/// Messages that leave exactly when a transaction commits.
 ///
-/// [io.highwater.outbox.Outbox] stores what a transaction has to tell the world in a table of the same database;
-/// the relay
-/// reads that table from the write-ahead log and publishes it. [io.highwater.outbox.Inbox] remembers what was
-/// handled, so
-/// that a message delivered twice acts once. [io.highwater.outbox.consume.Subscription] ties both to a listener.
+/// [io.highwater.outbox.Outbox] stores the messages of a transaction in a table of the same database. The relay reads
+/// that table from the write-ahead log and publishes it. [io.highwater.outbox.Envelope], its readers and the
+/// [io.highwater.outbox.Inbox] are the receiving side of the same format; the listeners library puts them to work.
 @NullMarked
 package io.highwater.outbox;
 

@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Deletes rows that ended long ago, so that a database does not grow for ever. Each transaction deletes a small
-/// portion and stays short.
+/// portion and stays short. Declared as a bean, it is run hourly by the [CleanupJob].
 ///
 /// @param rows    what they are, for the log
 /// @param keep    how long they stay; 0 is for ever
 /// @param portion deletes the oldest
-public record Expiry(String rows, Duration keep, Clock clock, Portion portion) {
+public record Expiry(String rows, Duration keep, Clock clock, Portion portion) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
     private static final int PORTION = 1_000;
     private static final Duration SHORTEST = Duration.ofDays(14);
@@ -37,7 +37,8 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) {
         }
     }
 
-    /// Does nothing while the database is away: the next run will do.
+    /// Does nothing while the database is down: the next run will do.
+    @Override
     public void run() {
         try {
             var total = deleteAll();

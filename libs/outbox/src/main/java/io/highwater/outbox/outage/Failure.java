@@ -5,10 +5,6 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.Set;
-import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.RecoverableDataAccessException;
@@ -18,7 +14,7 @@ import org.springframework.transaction.TransactionSystemException;
 
 /// Why handling a message failed, as far as it decides what to do next.
 public enum Failure {
-    /// The database or the broker is away or overloaded: the same attempt will succeed later.
+    /// The database or the broker is down or overloaded: the same attempt will succeed later.
     INFRASTRUCTURE,
 
     /// Anything else: trying again helps seldom, and not for long.
@@ -32,6 +28,14 @@ public enum Failure {
 
     /// By name, because a service need not have Hibernate.
     private static final String HIBERNATE_TRANSACTION = "org.hibernate.TransactionException";
+
+    /// By name, because an application with only the outbox has no Kafka client. A refused login or a missing ACL is
+    /// for an operator to mend, and no message is at fault. An interrupt means that the application is stopping.
+    private static final Set<String> KAFKA_OUTAGES = Set.of(
+            "org.apache.kafka.common.errors.RetriableException",
+            "org.apache.kafka.common.errors.AuthenticationException",
+            "org.apache.kafka.common.errors.AuthorizationException",
+            "org.apache.kafka.common.errors.InterruptException");
 
     public static Failure of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
@@ -48,20 +52,21 @@ public enum Failure {
                     RecoverableDataAccessException _,
                     DataAccessResourceFailureException _,
                     CannotCreateTransactionException _,
-                    // A rollback or commit that could not be sent: the connection broke.
-                    TransactionSystemException _,
                     SQLRecoverableException _,
                     SQLTransientException _,
-                    SQLNonTransientConnectionException _,
-                    RetriableException _,
-                    // A right or a password that an operator has to mend. No message is at fault.
-                    AuthenticationException _,
-                    AuthorizationException _,
-                    // The service is stopping.
-                    InterruptException _ -> true;
+                    SQLNonTransientConnectionException _ -> true;
+            // A commit also fails for an invalid entity or a deferred constraint. Then the causes decide.
+            case TransactionSystemException _ -> cause.getCause() == null || hasNoState(cause.getCause());
             case SQLException sql -> isTransient(sql.getSQLState());
-            default -> cause.getClass().getName().equals(HIBERNATE_TRANSACTION) && hasNoState(cause.getCause());
+            default ->
+                cause.getClass().getName().equals(HIBERNATE_TRANSACTION)
+                        ? hasNoState(cause.getCause())
+                        : isKafkaOutage(cause.getClass());
         };
+    }
+
+    private static boolean isKafkaOutage(@Nullable Class<?> type) {
+        return type != null && (KAFKA_OUTAGES.contains(type.getName()) || isKafkaOutage(type.getSuperclass()));
     }
 
     /// The pool has closed a broken connection. A commit that the server refuses has a state.

@@ -30,12 +30,13 @@ class FailureTest {
                 new DataAccessResourceFailureException("connection broke"),
                 new CannotAcquireLockException("deadlock"),
                 new TransactionSystemException("could not roll back"),
+                new TransactionSystemException("JDBC rollback failed", new SQLException("Connection is closed")),
                 new TransactionException("Unable to rollback", new SQLException("Connection is closed")),
                 new SQLException("the server shuts down", "57P01"),
                 new SQLException("connection refused", "08001"),
                 new SQLException("cannot execute INSERT in a read-only transaction", "25006"),
-                new TimeoutException("the broker is away"),
-                new TopicAuthorizationException("a right is missing"));
+                new TimeoutException("the broker is down"),
+                new TopicAuthorizationException("an ACL is missing"));
     }
 
     @ParameterizedTest
@@ -50,6 +51,9 @@ class FailureTest {
                 new DuplicateKeyException("again"),
                 new SQLException("no such column", "42703"),
                 new SQLException("no state"),
+                new TransactionSystemException("Could not commit", new IllegalStateException("the entity is invalid")),
+                new TransactionSystemException(
+                        "JDBC commit failed", new SQLException("a deferred constraint", "23505")),
                 new TransactionException("Unable to commit", new SQLException("a deferred constraint", "23505")),
                 new RecordTooLargeException(),
                 new SerializationException("no such schema"));

@@ -1,0 +1,103 @@
+package io.highwater.outbox.consume;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaOperations;
+import org.springframework.kafka.core.KafkaTemplate;
+
+/// The clients of typed listeners. They reach the cluster as the application's own do, but carry bytes, whatever
+/// serializers and transactions the application has.
+final class KafkaClients implements AutoCloseable {
+    /// What the inbox and the commits rest on.
+    private static final Map<String, Object> CONSUMER = Map.of(
+            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
+            ByteArrayDeserializer.class,
+            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
+            ByteArrayDeserializer.class,
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+            false,
+            // The relay writes in transactions.
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+            "read_committed");
+
+    /// Unless the application says otherwise.
+    private static final Map<String, Object> CONSUMER_DEFAULTS =
+            Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest", ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 100);
+
+    /// A record's offset is committed when its dead letter is acknowledged.
+    private static final Map<String, Object> PRODUCER = Map.of(
+            ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
+            ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
+            ProducerConfig.ACKS_CONFIG, "all");
+
+    private final DefaultKafkaConsumerFactory<byte[], byte[]> consumers;
+    private final DefaultKafkaProducerFactory<byte[], byte[]> producers;
+
+    /// @param consumer the settings of the application's consumers
+    /// @param producer the settings of its producers
+    KafkaClients(Map<String, Object> consumer, Map<String, Object> producer) {
+        var reading = new HashMap<>(CONSUMER_DEFAULTS);
+        reading.putAll(consumer);
+        reading.putAll(CONSUMER);
+        consumers = new DefaultKafkaConsumerFactory<>(reading);
+
+        var writing = new HashMap<>(producer);
+        writing.putAll(PRODUCER);
+        writing.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
+        writing.remove(ProducerConfig.PARTITIONER_CLASS_CONFIG);
+        producers = new DefaultKafkaProducerFactory<>(writing);
+    }
+
+    /// Lets what watches the application's consumers, such as Micrometer, see these too.
+    @SuppressWarnings("unchecked") // They get the consumer, not its records.
+    void watchLike(ConsumerFactory<?, ?> application) {
+        ((ConsumerFactory<byte[], byte[]>) application).getListeners().forEach(consumers::addListener);
+    }
+
+    ConsumerFactory<byte[], byte[]> consumers() {
+        return consumers;
+    }
+
+    KafkaOperations<byte[], byte[]> deadLetters() {
+        return new KafkaTemplate<>(producers);
+    }
+
+    int maxPollRecords() {
+        return Integer.parseInt(
+                String.valueOf(consumers.getConfigurationProperties().get(ConsumerConfig.MAX_POLL_RECORDS_CONFIG))
+                        .strip());
+    }
+
+    /// The settings of an admin client with the consumers' address and login.
+    Map<String, Object> admin() {
+        var settings = new HashMap<>(consumers.getConfigurationProperties());
+        settings.remove(ConsumerConfig.CLIENT_ID_CONFIG);
+        settings.keySet()
+                .removeIf(name -> ConsumerConfig.configNames().contains(name)
+                        && !AdminClientConfig.configNames().contains(name));
+        return settings;
+    }
+
+    /// The cluster's address, for the log.
+    String cluster() {
+        var servers = consumers.getConfigurationProperties().get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG);
+        return servers instanceof Collection<?> list
+                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : String.valueOf(servers);
+    }
+
+    @Override
+    public void close() {
+        producers.destroy();
+    }
+}

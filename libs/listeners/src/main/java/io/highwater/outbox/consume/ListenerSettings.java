@@ -1,0 +1,28 @@
+package io.highwater.outbox.consume;
+
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// Settings of typed listeners.
+///
+/// @param attempts             How often a handler that throws gets a message before it goes to the dead letter topic.
+/// @param concurrency          Consumers of each listener. They share its partitions.
+/// @param logFields            Fields of messages that are put into the MDC while a message is handled.
+/// @param correlationLogKey    Key of the correlation id in the MDC.
+/// @param createDeclaredTopics Whether all NewTopic beans are created as soon as a broker answers, not only the topics
+///                             that the listeners read.
+@ConfigurationProperties("highwater.listener")
+record ListenerSettings(
+        @DefaultValue("4") int attempts,
+        @DefaultValue("1") int concurrency,
+        @DefaultValue List<String> logFields,
+        @DefaultValue("correlationId") String correlationLogKey,
+        @DefaultValue("false") boolean createDeclaredTopics) {
+    ListenerSettings {
+        if (attempts < 1 || concurrency < 1) {
+            throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");
+        }
+        logFields = List.copyOf(logFields);
+    }
+}

@@ -1,0 +1,187 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.housekeeping.HousekeepingSettings;
+import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.SetupException;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
+import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Makes and runs the typed listeners. Their container factory, error handler and clients are their own: Spring Boot
+/// finds none of them when it configures the application's.
+@AutoConfiguration(after = {JdbcOutboxAutoConfiguration.class, KafkaAutoConfiguration.class})
+@ConditionalOnBean({Schemas.class, KafkaProperties.class})
+@EnableConfigurationProperties({ListenerSettings.class, TopicSettings.class})
+public final class ListenersAutoConfiguration {
+    ListenersAutoConfiguration() {}
+
+    @Bean
+    static TypedListenerDetector highwaterListenerDetector() {
+        return new TypedListenerDetector();
+    }
+
+    @Bean
+    Schema highwaterInboxSchema() {
+        return new Schema("inbox", "inbox_message", List.of("io/highwater/outbox/schema/1-inbox.sql"));
+    }
+
+    @Bean
+    Inbox highwaterInbox(DataSource dataSource) {
+        return new Inbox(JdbcClient.create(dataSource));
+    }
+
+    @Bean
+    Expiry highwaterInboxExpiry(Inbox inbox, HousekeepingSettings settings, ObjectProvider<Clock> clock) {
+        return inbox.expiry(settings.inboxRetention(), clock.getIfUnique(Clock::systemUTC));
+    }
+
+    @Bean
+    PayloadReader highwaterPayloadReader(ObjectProvider<JsonMapper> json) {
+        return new PayloadReader(json.getIfUnique(JsonMapper::shared));
+    }
+
+    /// An application with several factories gets what `spring.kafka.*` says.
+    @Bean
+    KafkaClients highwaterKafkaClients(
+            ObjectProvider<ConsumerFactory<?, ?>> consumerFactories,
+            ObjectProvider<ProducerFactory<?, ?>> producerFactories,
+            KafkaProperties properties,
+            KafkaConnectionDetails connection) {
+        var consumers = consumerFactories.getIfUnique();
+        var producers = producerFactories.getIfUnique();
+        var settings = KafkaConfigBuilder.of(properties);
+        var clients = new KafkaClients(
+                consumers == null
+                        ? settings.consumer().withConnectionDetails(connection).build()
+                        : consumers.getConfigurationProperties(),
+                producers == null
+                        ? settings.producer().withConnectionDetails(connection).build()
+                        : producers.getConfigurationProperties());
+        consumerFactories.ifUnique(clients::watchLike);
+        return clients;
+    }
+
+    @Bean
+    Backlog highwaterListenerBacklog(KafkaClients clients) {
+        return new Backlog(clients.maxPollRecords());
+    }
+
+    @Bean
+    BatchHandler.Surroundings highwaterListenerSurroundings(
+            PayloadReader payloads,
+            Inbox inbox,
+            PlatformTransactionManager transactionManager,
+            ObjectProvider<ObservationRegistry> observations,
+            ListenerSettings settings,
+            Environment environment) {
+        if (transactionManager instanceof KafkaAwareTransactionManager) {
+            throw new SetupException(
+                    "Typed listeners need the transaction manager of the database, but the primary one is Kafka's:"
+                            + " mark the database's as @Primary.");
+        }
+        return new BatchHandler.Surroundings(
+                payloads,
+                inbox,
+                new TransactionTemplate(transactionManager),
+                // A URL may have a password among its parameters.
+                new OutageLog(environment.getProperty("spring.datasource.url", "the database")
+                        .split("\\?")[0]),
+                observations.getIfUnique(() -> ObservationRegistry.NOOP),
+                new LogKeys(settings.logFields(), settings.correlationLogKey()));
+    }
+
+    /// No default candidate, so that the application still gets its own factory when it asks by type.
+    @Bean(name = MessageListenerContainerFactory.NAME, defaultCandidate = false)
+    @ConditionalOnMissingBean(name = MessageListenerContainerFactory.NAME)
+    MessageListenerContainerFactory highwaterListenerContainerFactory(
+            BatchHandler.Surroundings surroundings,
+            KafkaClients clients,
+            Backlog backlog,
+            ListenerSettings settings,
+            KafkaProperties properties,
+            ObjectProvider<MeterRegistry> registries) {
+        var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
+        var factory = new MessageListenerContainerFactory(surroundings, meters, backlog, settings.concurrency());
+        factory.setConsumerFactory(clients.consumers());
+        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
+                clients.deadLetters(), settings.attempts(), surroundings.outages(), meters));
+        factory.setAutoStartup(properties.getListener().isAutoStartup());
+        return factory;
+    }
+
+    /// When all beans exist, because a receiver may need the [Subscriptions].
+    @Bean
+    SmartInitializingSingleton highwaterReceivers(
+            ObjectProvider<Receiver> receivers,
+            @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory) {
+        return () -> receivers.orderedStream().forEach(factory::createContainer);
+    }
+
+    @Bean
+    Subscriptions highwaterSubscriptions(
+            @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory,
+            KafkaClients clients,
+            ObjectProvider<NewTopic> declared,
+            TopicSettings topics,
+            ListenerSettings settings,
+            ObjectProvider<Clock> clock) {
+        var outages = new OutageLog("the broker at " + clients.cluster());
+        Supplier<BrokerTopics> needed = () -> {
+            var acls = Acls.of(factory.waitingForTopics());
+            var byName = new LinkedHashMap<String, NewTopic>();
+            declared.orderedStream()
+                    .filter(topic ->
+                            settings.createDeclaredTopics() || acls.usedTopics().contains(topic.name()))
+                    .forEach(topic -> byName.put(topic.name(), topic));
+            acls.usedTopics().forEach(topic -> byName.computeIfAbsent(topic, topics::topic));
+            return new BrokerTopics(
+                    clients.cluster(), BrokerTopics.impatient(clients.admin()), byName.values(), acls, outages);
+        };
+        return new Subscriptions(needed, factory::waitingForTopics, outages, clock.getIfUnique(Clock::systemUTC));
+    }
+
+    /// For applications with Actuator.
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    static final class HealthConfiguration {
+        @Bean
+        ListenersHealth listenersHealthIndicator(Subscriptions subscriptions) {
+            return new ListenersHealth(subscriptions);
+        }
+    }
+}

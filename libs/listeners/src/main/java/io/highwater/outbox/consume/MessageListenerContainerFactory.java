@@ -1,0 +1,145 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.Envelope;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
+import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.messaging.support.MessageBuilder;
+
+/// Makes the containers of typed listeners. Each [Receiver], and each `@KafkaListener` whose methods take messages
+/// (records with a name on the wire), is fed by batches through a [BatchHandler].
+public final class MessageListenerContainerFactory extends ConcurrentKafkaListenerContainerFactory<byte[], byte[]> {
+    /// The name of the bean.
+    public static final String NAME = "highwaterListenerContainerFactory";
+
+    /// What was handled for so long comes again after a crash, and the inbox knows it. Each commit is itself a record
+    /// that the cluster has to write and to copy.
+    private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
+
+    private final BatchHandler.Surroundings surroundings;
+    private final GroupMembership membership;
+    private final MeterRegistry meters;
+    private final Backlog backlog;
+    private final int concurrency;
+    private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
+    private @Nullable ApplicationContext application;
+
+    /// @param concurrency consumers of each listener
+    MessageListenerContainerFactory(
+            BatchHandler.Surroundings surroundings, MeterRegistry meters, Backlog backlog, int concurrency) {
+
+        this.surroundings = surroundings;
+        this.membership = new GroupMembership(Executors.newCachedThreadPool(
+                Thread.ofPlatform().name("messages-", 0).daemon().factory()));
+        this.meters = meters;
+        this.backlog = backlog;
+        this.concurrency = concurrency;
+    }
+
+    @Override
+    public void setApplicationContext(ApplicationContext application) {
+        super.setApplicationContext(application);
+        this.application = application;
+    }
+
+    /// Containers that are to be started as soon as their topics are there.
+    List<ConcurrentMessageListenerContainer<byte[], byte[]>> waitingForTopics() {
+        return List.copyOf(waiting);
+    }
+
+    @Override
+    public ConcurrentMessageListenerContainer<byte[], byte[]> createListenerContainer(KafkaListenerEndpoint endpoint) {
+        var routes = TypedRoutes.of(endpoint);
+        if (routes.isEmpty()) {
+            return super.createListenerContainer(endpoint);
+        }
+        var listener = listener(groupOf(endpoint), routes);
+        @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
+        var methods = (MethodKafkaListenerEndpoint<byte[], byte[]>) endpoint;
+        methods.setMessageHandlerMethodFactory(new EnvelopeArgument(Objects.requireNonNull(application)
+                .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
+                .getMessageHandlerMethodFactory()));
+        methods.setBatchListener(true);
+        methods.setBatchToRecordAdapter((_, records, acknowledgment, consumer, method) -> listener.onMessages(
+                records,
+                Objects.requireNonNull(consumer),
+                (record, message, _) -> method.invoke(
+                        record,
+                        acknowledgment,
+                        consumer,
+                        MessageBuilder.withPayload(message).build())));
+        var container = super.createListenerContainer(endpoint);
+        return prepare(container, listener, endpoint.getConcurrency());
+    }
+
+    ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
+        return createContainer(receiver.group(), receiver.topics(), TypedRoutes.of(receiver), receiver::handle);
+    }
+
+    ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
+            String group, Set<String> topics, Routes routes, BiConsumer<Object, Envelope> handler) {
+        var listener = listener(group, routes);
+        var container = createContainer(topics.toArray(String[]::new));
+        container.setBeanName(group);
+        container.getContainerProperties().setGroupId(group);
+        container.setupMessageListener(new BatchConsumerAwareMessageListener<byte[], byte[]>() {
+            @Override
+            public void onMessage(List<ConsumerRecord<byte[], byte[]>> records, @Nullable Consumer<?, ?> consumer) {
+                listener.onMessages(
+                        records,
+                        Objects.requireNonNull(consumer),
+                        (_, message, envelope) -> handler.accept(message, envelope));
+            }
+        });
+        return prepare(container, listener, null);
+    }
+
+    private BatchListener listener(String group, Routes routes) {
+        return new BatchListener(new BatchHandler(group, routes, surroundings), membership, new ConsumerLag(), backlog);
+    }
+
+    private String groupOf(KafkaListenerEndpoint endpoint) {
+        return endpoint.getGroupId() != null
+                ? endpoint.getGroupId()
+                : String.valueOf(Objects.requireNonNull(getConsumerFactory())
+                        .getConfigurationProperties()
+                        .get(ConsumerConfig.GROUP_ID_CONFIG));
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> prepare(
+            ConcurrentMessageListenerContainer<byte[], byte[]> container,
+            BatchListener listener,
+            @Nullable Integer ownConcurrency) {
+        var properties = container.getContainerProperties();
+        properties.setAckMode(AckMode.TIME);
+        properties.setAckTime(COMMIT_PERIOD.toMillis());
+        properties.setObservationEnabled(false); // Each message is observed, not each batch.
+        properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(container.getGroupId() + "-"));
+        container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
+        IdlePositions.commitFor(container, COMMIT_PERIOD);
+        listener.lag().register(container, meters);
+        if (container.isAutoStartup()) {
+            container.setAutoStartup(false);
+            waiting.add(container);
+        }
+        return container;
+    }
+}

@@ -1,0 +1,56 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.outage.OutageLog;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.kafka.autoconfigure.ConcurrentKafkaListenerContainerFactoryConfigurer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.CommonErrorHandler;
+
+/// With the starter, the factory of typed listeners is that of all listeners, all failures become dead letters, and
+/// [Subscription] beans listen.
+@Configuration(proxyBeanMethods = false)
+@SuppressWarnings("deprecation")
+public class ListenerConfiguration {
+    @Bean
+    OutageLog databaseOutages(BatchHandler.Surroundings surroundings) {
+        return surroundings.outages();
+    }
+
+    @Bean
+    CommonErrorHandler deliveryFailures(
+            KafkaTemplate<?, ?> deadLetters,
+            ListenerSettings settings,
+            OutageLog databaseOutages,
+            MeterRegistry meters) {
+        return DeliveryFailures.errorHandler(deadLetters, settings.attempts(), databaseOutages, meters);
+    }
+
+    @Bean({MessageListenerContainerFactory.NAME, "kafkaListenerContainerFactory"})
+    @SuppressWarnings("unchecked") // The service defaults make every consumer one of bytes.
+    MessageListenerContainerFactory kafkaListenerContainerFactory(
+            ConcurrentKafkaListenerContainerFactoryConfigurer configurer,
+            ConsumerFactory<?, ?> consumers,
+            BatchHandler.Surroundings surroundings,
+            MeterRegistry meters,
+            Backlog backlog,
+            ListenerSettings settings) {
+        var factory = new MessageListenerContainerFactory(surroundings, meters, backlog, settings.concurrency());
+        configurer.configure(
+                (ConcurrentKafkaListenerContainerFactory<Object, Object>) (Object) factory,
+                (ConsumerFactory<Object, Object>) consumers);
+        return factory;
+    }
+
+    @Bean
+    SmartInitializingSingleton subscriptionContainers(
+            ObjectProvider<Subscription> declared, MessageListenerContainerFactory factory) {
+        return () -> declared.orderedStream()
+                .forEach(each -> factory.createContainer(each.consumer(), each.topics(), each::route, each::handle));
+    }
+}

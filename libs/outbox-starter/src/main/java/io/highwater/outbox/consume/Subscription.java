@@ -1,0 +1,118 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.MessageTypes;
+import io.highwater.outbox.consume.Routes.Route;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What one consumer group listens to, as a bean: for listeners that are put together by code. Where a class of its
+/// own is no loss, a `@KafkaListener` says the same.
+///
+/// ```java
+/// @Bean
+/// Subscription inventorySubscription(ReserveStockHandler reserve, ShippedOrders shipped) {
+///     return Subscription.of("inventory-service")
+///             .onEvery(Topics.INVENTORY_COMMANDS, ReserveStock.class, reserve)
+///             .on(Topics.ORDERS_EVENTS, OrderShipped.class, shipped)
+///             .build();
+/// }
+/// ```
+///
+/// Types without a handler are skipped: others listen to them. A handled name with an unknown major version is not.
+///
+/// @deprecated Use a `@KafkaListener`, or a [Receiver] where the messages are known only at run time.
+@Deprecated
+public final class Subscription {
+    private final String consumer;
+    private final Map<Address, Handling<?>> handlings;
+    private final Set<Address> names;
+
+    private Subscription(String consumer, Map<Address, Handling<?>> handlings) {
+        this.consumer = consumer;
+        this.handlings = Map.copyOf(handlings);
+        this.names = handlings.keySet().stream()
+                .map(address -> new Address(address.topic(), MessageTypes.nameOf(address.type())))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// @param consumer the consumer group, and the name under which the inbox remembers what was handled
+    public static Builder of(String consumer) {
+        return new Builder(consumer);
+    }
+
+    public String consumer() {
+        return consumer;
+    }
+
+    public Set<String> topics() {
+        return handlings.keySet().stream().map(Address::topic).collect(Collectors.toUnmodifiableSet());
+    }
+
+    Optional<Route> route(String topic, String type) {
+        var handling = handlings.get(new Address(topic, type));
+        if (handling == null && names.contains(new Address(topic, MessageTypes.nameOf(type)))) {
+            throw Routes.unknownVersion(type);
+        }
+        return Optional.ofNullable(handling).map(Handling::route);
+    }
+
+    /// Hands a message to its handler.
+    void handle(Object message, Envelope envelope) {
+        Objects.requireNonNull(handlings.get(new Address(envelope.topic(), envelope.type())))
+                .handle(message, envelope);
+    }
+
+    /// Collects the handlers.
+    public static final class Builder {
+        private final String consumer;
+        private final Map<Address, Handling<?>> handlings = new HashMap<>();
+
+        private Builder(String consumer) {
+            this.consumer = consumer;
+        }
+
+        /// Handles each message once, however often it is delivered.
+        public <T> Builder on(String topic, Class<T> type, MessageHandler<? super T> handler) {
+            return add(topic, new Handling<>(type, handler, true));
+        }
+
+        /// Handles every delivery: for commands whose handler knows what it has already done, and answers again.
+        public <T> Builder onEvery(String topic, Class<T> type, MessageHandler<? super T> handler) {
+            return add(topic, new Handling<>(type, handler, false));
+        }
+
+        private Builder add(String topic, Handling<?> handling) {
+            var type = MessageTypes.of(handling.type())
+                    .orElseThrow(
+                            () -> new IllegalArgumentException(handling.type().getName() + " carries no message type"));
+            if (handlings.put(new Address(topic, type), handling) != null) {
+                throw new IllegalArgumentException("two handlers for %s on %s".formatted(type, topic));
+            }
+            return this;
+        }
+
+        public Subscription build() {
+            if (handlings.isEmpty()) {
+                throw new IllegalStateException("%s subscribes to nothing".formatted(consumer));
+            }
+            return new Subscription(consumer, handlings);
+        }
+    }
+
+    private record Address(String topic, String type) {}
+
+    private record Handling<T>(Class<T> type, MessageHandler<? super T> handler, boolean once) {
+        Route route() {
+            return new Route(type, once);
+        }
+
+        void handle(Object message, Envelope envelope) {
+            handler.handle(type.cast(message), envelope);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.highwater.outbox.participant;
+
+import io.highwater.outbox.housekeeping.Expiry;
+import java.time.Clock;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/// Hourly: forgets the steps that were carried out long ago.
+///
+/// @deprecated `highwater-saga-participant` does this by itself.
+@Deprecated
+public final class OldSagaSteps {
+    private final Expiry expiry;
+
+    public OldSagaSteps(JdbcClient jdbc, SagaStepSettings settings, Clock clock) {
+        this.expiry = SagaSteps.expiry(jdbc, settings.keep(), clock);
+    }
+
+    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT40S")
+    public void run() {
+        expiry.run();
+    }
+}

@@ -1,0 +1,438 @@
+package io.highwater.outbox.consume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.TestApplication;
+import io.highwater.outbox.outage.OutageLog;
+import io.highwater.testing.TestBroker;
+import io.highwater.testing.TestDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Listeners with many records before them, in groups whose members come and go.
+@SpringBootTest(
+        classes = TestApplication.class,
+        properties = {
+            "highwater.database=payments",
+            "highwater.topics.partitions=1",
+            "spring.kafka.consumer.fetch-max-wait=100ms",
+            "spring.kafka.consumer.heartbeat-interval=300ms"
+        })
+class BatchesIT {
+    static {
+        TestDatabase.useForServices();
+        TestBroker.useForServices();
+    }
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Autowired
+    private KafkaTemplate<byte[], byte[]> kafka;
+
+    @Autowired
+    private ConsumerFactory<byte[], byte[]> consumers;
+
+    @Autowired
+    private MessageListenerContainerFactory containers;
+
+    @Autowired
+    private MeterRegistry meters;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    @Autowired
+    private PayloadReader payloads;
+
+    @Autowired
+    private PlatformTransactionManager transactions;
+
+    private final String topic = "batches-" + UUID.randomUUID();
+    private final Deque<ConcurrentMessageListenerContainer<byte[], byte[]>> members = new ArrayDeque<>();
+
+    /// Texts of the notes whose transactions are committed, `key:number`.
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void createTopics() throws Exception {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1), new NewTopic(topic + "-dlt", 1, (short) 1)))
+                    .all()
+                    .get();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        members.forEach(ConcurrentMessageListenerContainer::stop);
+    }
+
+    @Test
+    void whatIsWaitingIsHandledInOneTransaction() {
+        var transactions = ConcurrentHashMap.<String>newKeySet();
+        send(0, 50, 5);
+
+        join(note -> {
+            transactions.add(jdbc.sql("SELECT pg_current_xact_id()::text")
+                    .query(String.class)
+                    .single());
+            handle(note);
+        });
+
+        awaitHandled(50);
+        assertThat(transactions).hasSize(1);
+    }
+
+    @Test
+    void oneThatFailsHoldsUpOnlyItsKey() {
+        var attempts = new AtomicInteger();
+        send(0, 30, 3);
+
+        join(note -> {
+            if (note.equals("0:3")) {
+                attempts.incrementAndGet();
+                throw new IllegalStateException("no good");
+            }
+            handle(note);
+        });
+
+        awaitHandled(29);
+        assertThat(handled.subList(0, 21))
+                .contains("0:0")
+                .filteredOn(note -> note.startsWith("0:"))
+                .hasSize(1);
+        assertInOrder();
+        assertThat(attempts).hasValue(1 + 4); // the first one together with the others
+        assertThat(deadLetters())
+                .singleElement()
+                .satisfies(dead -> assertThat(dead.value()).isEqualTo(json("0:3")));
+    }
+
+    @Test
+    void aDefectAfterAnOutageIsNotWaitedOut() {
+        var attempts = new AtomicInteger();
+        send(0, 2, 1);
+
+        join(note -> {
+            if (note.equals("0:0")) {
+                throw attempts.incrementAndGet() == 1
+                        ? new DataAccessResourceFailureException("away")
+                        : new IllegalStateException("no good");
+            }
+            handle(note);
+        });
+
+        awaitHandled(1);
+        assertThat(deadLetters()).hasSize(1);
+    }
+
+    @Test
+    void anOutageAfterADefectUsesUpNoAttempt() {
+        var attempts = new AtomicInteger();
+        send(0, 1, 1);
+
+        join(note -> {
+            switch (attempts.incrementAndGet()) {
+                case 1, 2 -> throw new IllegalStateException("no good");
+                case 3, 4 -> throw new DataAccessResourceFailureException("away");
+                default -> handle(note);
+            }
+        });
+
+        awaitHandled(1);
+    }
+
+    @Test
+    void recordsBeforeAFailedOneAreHandledAgainWhenTheyAreReadAgain() {
+        var records = IntStream.range(0, 2)
+                .mapToObj(offset -> {
+                    var record = new ConsumerRecord<>(topic, 0, offset, new byte[0], json("0:" + offset));
+                    record("", "id", new byte[0]).headers().forEach(record.headers()::add);
+                    return record;
+                })
+                .toList();
+        var batches = new BatchHandler(
+                topic,
+                (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
+                new BatchHandler.Surroundings(
+                        payloads,
+                        new Inbox(jdbc),
+                        new TransactionTemplate(transactions),
+                        new OutageLog("database"),
+                        ObservationRegistry.NOOP,
+                        new LogKeys(List.of(), "correlationId")));
+        BatchHandler.Call call = (record, _, _) -> {
+            if (record.offset() == 1) {
+                throw new IllegalStateException("no good");
+            }
+            handle("first");
+        };
+        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
+
+        batches.handle(records.subList(0, 1), call);
+
+        assertThat(handled).containsExactly("first", "first");
+    }
+
+    @Test
+    void aSlowHandlerKeepsItsPartition() {
+        var revoked = new AtomicInteger();
+        send(0, 1, 1);
+        var member = member(note -> {
+            LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
+            handle(note);
+        });
+        member.getContainerProperties().getKafkaConsumerProperties().put("max.poll.interval.ms", "1500");
+        member.getContainerProperties().setConsumerRebalanceListener(new ConsumerAwareRebalanceListener() {
+            @Override
+            public void onPartitionsLost(Consumer<?, ?> consumer, java.util.Collection<TopicPartition> partitions) {
+                revoked.incrementAndGet();
+            }
+        });
+
+        member.start();
+
+        awaitHandled(1);
+        send(1, 1, 1);
+        awaitHandled(2);
+        assertThat(revoked).hasValue(0);
+    }
+
+    @Test
+    void anOutageStopsTheReadingIsMeasuredAndEndsByItself() {
+        var away = new AtomicBoolean(true);
+        send(0, 500, 500);
+
+        join(note -> {
+            if (away.get()) {
+                throw new DataAccessResourceFailureException("away");
+            }
+            handle(note);
+        });
+
+        await().atMost(PATIENCE)
+                .until(() -> gauge("highwater.consumer.paused") == 1 && gauge("highwater.consumer.lag") == 500);
+        away.set(false);
+        awaitHandled(500);
+        await().atMost(PATIENCE)
+                .until(() -> gauge("highwater.consumer.paused") == 0 && gauge("highwater.consumer.lag") == 0);
+    }
+
+    @Test
+    void anIdleGroupHasNoLagBehindAMarkerButNeverPassesAFailedRecord() throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", TestBroker.bootstrapServers(), "transactional.id", topic);
+        try (var admin = Admin.create(settings);
+                var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(record("0", "id", json("0:0")));
+            producer.commitTransaction();
+            Callable<Long> position =
+                    () -> admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get().values().stream()
+                            .mapToLong(OffsetAndMetadata::offset)
+                            .sum();
+            var away = new AtomicBoolean(true);
+
+            join(_ -> {
+                if (away.get()) {
+                    throw new DataAccessResourceFailureException("away");
+                }
+            });
+
+            await().during(Duration.ofSeconds(3)).until(() -> position.call() == 0);
+            away.set(false);
+            await().atMost(PATIENCE).until(() -> position.call() == 2);
+        }
+    }
+
+    /// The headers with the cause do not fit beside the value.
+    @Test
+    void aRecordTooLargeForTheDeadLettersLeavesAReference() {
+        var text = "x".repeat(1_048_576 - 350);
+        kafka.send(record("0", "1", text.getBytes(UTF_8))).join();
+        send(0, 1, 1);
+
+        join(this::handle);
+
+        awaitHandled(1);
+        assertThat(deadLetters()).singleElement().satisfies(dead -> {
+            assertThat(dead.value()).isNull();
+            assertThat(dead.headers().lastHeader("kafka_dlt-original-offset")).isNotNull();
+            assertThat(dead.headers().lastHeader("ce_id")).isNotNull();
+        });
+    }
+
+    /// Members join and leave at random while records come and handlers dawdle and meet outages.
+    @ParameterizedTest
+    @ValueSource(longs = {11, 12, 13})
+    void overRebalancesEachNoteTakesEffectOnceAndInTheOrderOfItsKey(long seed) {
+        var random = new Random(seed);
+        var busy = ConcurrentHashMap.<String>newKeySet();
+        var failed = ConcurrentHashMap.<String>newKeySet();
+        java.util.function.Consumer<String> handler = note -> {
+            var key = note.substring(0, note.indexOf(':'));
+            assertThat(busy.add(key)).as("%s is handled twice at a time", key).isTrue();
+            try {
+                LockSupport.parkNanos(Math.floorMod(note.hashCode() * seed, 3_000_000));
+                if (Math.floorMod(note.hashCode() * seed, 200) == 0 && failed.add(note)) {
+                    throw new DataAccessResourceFailureException("away");
+                }
+                handle(note);
+            } finally {
+                busy.remove(key);
+            }
+        };
+        join(handler);
+        for (var round = 0; round < 6; round++) {
+            send(round * 100, 100, 10);
+            if (members.size() < 2 || random.nextBoolean()) {
+                join(handler);
+            } else {
+                members.removeFirst().stop();
+            }
+        }
+
+        awaitHandled(600);
+        assertInOrder();
+    }
+
+    private void awaitHandled(int count) {
+        await().atMost(PATIENCE).until(() -> handled.size() >= count);
+        assertThat(handled).doesNotHaveDuplicates().hasSize(count);
+    }
+
+    private void assertInOrder() {
+        var keys = new HashSet<String>();
+        handled.forEach(note -> keys.add(note.substring(0, note.indexOf(':') + 1)));
+        keys.forEach(key -> assertThat(handled)
+                .filteredOn(note -> note.startsWith(key))
+                .isSortedAccordingTo((a, b) -> Integer.compare(number(a), number(b))));
+    }
+
+    private void handle(String note) {
+        AfterCommit.run(() -> handled.add(note));
+    }
+
+    private void join(java.util.function.Consumer<String> handler) {
+        member(handler).start();
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> member(java.util.function.Consumer<String> handler) {
+        var member = containers.createContainer(new Notes(topic, handler));
+        members.add(member);
+        return member;
+    }
+
+    private record Notes(String group, java.util.function.Consumer<String> handler) implements Receiver {
+        @Override
+        public Set<String> topics() {
+            return Set.of(group);
+        }
+
+        @Override
+        public Set<Class<?>> messages() {
+            return Set.of(Note.class);
+        }
+
+        @Override
+        public void handle(Object message, Envelope envelope) {
+            handler.accept(((Note) message).text());
+        }
+    }
+
+    private void send(int first, int count, int keys) {
+        var sent = IntStream.range(first, first + count)
+                .mapToObj(i -> i % keys + ":" + i)
+                .map(note -> kafka.send(record(note.substring(0, note.indexOf(':')), note, json(note))))
+                .toList();
+        sent.forEach(java.util.concurrent.CompletableFuture::join);
+    }
+
+    private ProducerRecord<byte[], byte[]> record(String key, String id, byte[] value) {
+        var record = new ProducerRecord<>(topic, 0, key.getBytes(UTF_8), value);
+        record.headers().add("ce_id", id.getBytes(UTF_8)).add("ce_type", "Note.v1".getBytes(UTF_8));
+        return record;
+    }
+
+    private static byte[] json(String note) {
+        return "{\"text\": \"%s\"}".formatted(note).getBytes(UTF_8);
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> deadLetters() {
+        var partition = new TopicPartition(topic + "-dlt", 0);
+        var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        try (var consumer = consumers.createConsumer("reader", "")) {
+            consumer.assign(Set.of(partition));
+            consumer.seekToBeginning(Set.of(partition));
+            await().atMost(PATIENCE).until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                return !records.isEmpty();
+            });
+        }
+        return records;
+    }
+
+    private double gauge(String name) {
+        return meters.find(name).tag("group", topic).gauges().stream()
+                .mapToDouble(gauge -> gauge.value())
+                .sum();
+    }
+
+    private static int number(String note) {
+        return Integer.parseInt(note.substring(note.indexOf(':') + 1));
+    }
+
+    @MessageType("Note.v1")
+    record Note(String text) {}
+}

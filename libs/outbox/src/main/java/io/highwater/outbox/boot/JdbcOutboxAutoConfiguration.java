@@ -1,0 +1,114 @@
+package io.highwater.outbox.boot;
+
+import io.highwater.outbox.JdbcOutbox;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.TraceContext;
+import io.highwater.outbox.housekeeping.CleanupJob;
+import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.housekeeping.HousekeepingSettings;
+import io.highwater.outbox.housekeeping.OutboxDays;
+import io.highwater.outbox.housekeeping.OutboxUpkeep;
+import io.highwater.outbox.schema.OutboxTable;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.SchemaSettings;
+import io.highwater.outbox.schema.Schemas;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.propagation.Propagator;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The [Outbox] in the application's primary data source, the tables of all libraries, and their clean-up. Payloads are
+/// written by the application's `JsonMapper` if it has one.
+@AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@ConditionalOnBean(DataSource.class)
+@EnableConfigurationProperties({OutboxSettings.class, SchemaSettings.class, HousekeepingSettings.class})
+public final class JdbcOutboxAutoConfiguration {
+    JdbcOutboxAutoConfiguration() {}
+
+    @Bean
+    Schema highwaterOutboxSchema() {
+        return OutboxTable.SCHEMA;
+    }
+
+    /// After Flyway, which refuses a database that has tables but not its history.
+    @Bean
+    @DependsOnDatabaseInitialization
+    Schemas highwaterSchemas(
+            DataSource dataSource, List<Schema> declared, SchemaSettings settings, OutboxSettings outbox) {
+        var schemas = new Schemas(dataSource);
+        if (settings.mode() == SchemaSettings.Mode.NONE) {
+            return schemas;
+        }
+        var migrates = settings.mode() == SchemaSettings.Mode.MIGRATE;
+        declared.forEach(migrates ? schemas::migrate : schemas::validate);
+        var table = new OutboxTable(dataSource);
+        table.requireOwn();
+        Optional.of(outbox.relayRole())
+                .filter(role -> !role.isBlank())
+                .ifPresent(migrates ? table::grantTo : table::checkAccessOf);
+        return schemas;
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @DependsOn("highwaterSchemas")
+    Outbox highwaterOutbox(
+            DataSource dataSource,
+            OutboxSettings settings,
+            Environment environment,
+            ObjectProvider<JsonMapper> json,
+            ObjectProvider<TraceContext> traces,
+            ObjectProvider<Clock> clock) {
+        return new JdbcOutbox(
+                JdbcClient.create(dataSource),
+                json.getIfUnique(JsonMapper::shared),
+                traces.getIfUnique(() -> TraceContext.NONE),
+                settings.sourceOf(environment.getProperty("spring.application.name", "application")),
+                clock.getIfUnique(Clock::systemUTC));
+    }
+
+    @Bean
+    @DependsOn("highwaterSchemas")
+    CleanupJob highwaterCleanup(
+            DataSource dataSource,
+            HousekeepingSettings settings,
+            ObjectProvider<Expiry> expiries,
+            ObjectProvider<Clock> clock) {
+        var days = new OutboxDays(
+                JdbcClient.create(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)));
+        var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
+        return new CleanupJob(Stream.<Runnable>concat(Stream.of(upkeep), expiries.orderedStream())
+                .toList());
+    }
+
+    /// For applications with Micrometer Tracing.
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Tracer.class)
+    static final class Tracing {
+        @Bean
+        @ConditionalOnMissingBean
+        TraceContext highwaterTraceContext(ObjectProvider<Tracer> tracers, ObjectProvider<Propagator> propagators) {
+            var tracer = tracers.getIfUnique();
+            var propagator = propagators.getIfUnique();
+            return tracer == null || propagator == null ? TraceContext.NONE : TraceContext.of(tracer, propagator);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.highwater.outbox.housekeeping;
+
+import io.highwater.outbox.outage.OutageLog;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
+
+/// Creates the outbox's next days, and drops those that the relay has left behind.
+public final class OutboxUpkeep implements Runnable {
+    private final OutboxDays days;
+    private final Duration retention;
+    private final Clock clock;
+    private final OutageLog outages = new OutageLog("the database (housekeeping)");
+
+    /// @param retention how long rows stay at least
+    public OutboxUpkeep(OutboxDays days, Duration retention, Clock clock) {
+        this.days = days;
+        this.retention = retention;
+        this.clock = clock;
+    }
+
+    /// An outage only means that the work waits for the next run.
+    @Override
+    public void run() {
+        try {
+            days.createAhead(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
+            days.dropBefore(LocalDate.ofInstant(clock.instant().minus(retention), ZoneOffset.UTC));
+            outages.up();
+        } catch (DataAccessException | TransactionException e) {
+            outages.down(String.valueOf(e.getMessage()));
+        }
+    }
+}

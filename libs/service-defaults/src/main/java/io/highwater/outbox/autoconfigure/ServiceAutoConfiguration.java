@@ -1,0 +1,32 @@
+package io.highwater.outbox.autoconfigure;
+
+import java.time.Clock;
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+/// What every service has beside its settings: a clock, scheduling, and patience with its database.
+@AutoConfiguration(beforeName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
+@EnableScheduling
+public final class ServiceAutoConfiguration {
+    ServiceAutoConfiguration() {}
+
+    /// Ticks in microseconds, as the database stores them: a time reads back as it was written.
+    @Bean
+    @ConditionalOnMissingBean
+    Clock clock() {
+        return Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
+    }
+
+    /// Waits for the database instead of giving up when it is not there yet.
+    @Bean
+    @ConditionalOnMissingBean
+    FlywayMigrationStrategy patientMigration(DataSource database, Environment environment) {
+        return new PatientMigration(database, environment.getRequiredProperty("spring.datasource.url"));
+    }
+}
