@@ -14,9 +14,6 @@
 
   <properties>
     <commonmark.version>0.24.0</commonmark.version>
-    <!-- Only tests are here. -->
-    <jar.skipIfEmpty>true</jar.skipIfEmpty>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -25,7 +22,6 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${commonmark.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>
