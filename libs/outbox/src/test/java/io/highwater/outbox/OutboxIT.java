@@ -29,8 +29,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The outbox and the inbox on a real database; no broker is needed to write.
-@SpringBootTest(properties = "highwater.bootstrap-servers=localhost:1")
+/// The outbox on a real database; no broker is needed to write.
+@SpringBootTest(classes = TestApplication.class)
 class OutboxIT {
     static {
         TestDatabase.useForServices();
@@ -38,9 +38,6 @@ class OutboxIT {
 
     @Autowired
     private Outbox outbox;
-
-    @Autowired
-    private Inbox inbox;
 
     @Autowired
     private TransactionTemplate transactions;
@@ -204,30 +201,6 @@ class OutboxIT {
                 .isInstanceOf(DataIntegrityViolationException.class);
         assertThatThrownBy(() -> append("order_commands", "", command))
                 .isInstanceOf(DataIntegrityViolationException.class);
-    }
-
-    @Test
-    void aMessageIsAcceptedOncePerConsumer() {
-        var message = envelope(UUID.randomUUID().toString(), "order-1");
-
-        assertThat(accept("one", message)).isTrue();
-        assertThat(accept("one", message)).isFalse();
-        assertThat(accept("two", message)).isTrue();
-    }
-
-    @Test
-    void aMessageWhoseHandlingFailedIsAcceptedAgain() {
-        var message = envelope(UUID.randomUUID().toString(), "order-1");
-        transactions.executeWithoutResult(transaction -> {
-            transaction.setRollbackOnly();
-            inbox.accept("one", message);
-        });
-
-        assertThat(accept("one", message)).isTrue();
-    }
-
-    private boolean accept(String consumer, Envelope message) {
-        return Boolean.TRUE.equals(transactions.execute(_ -> inbox.accept(consumer, message)));
     }
 
     private UUID append(String topic, String key, Object payload) {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.TestApplication;
@@ -49,10 +48,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
@@ -60,14 +60,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Listeners with many records before them, in groups whose members come and go.
-@SpringBootTest(
-        classes = TestApplication.class,
-        properties = {
-            "highwater.database=payments",
-            "highwater.topics.partitions=1",
-            "spring.kafka.consumer.fetch-max-wait=100ms",
-            "spring.kafka.consumer.heartbeat-interval=300ms"
-        })
+@SpringBootTest(classes = TestApplication.class)
+@Import(ListeningIT.Handlers.class) // One application for both.
 class BatchesIT {
     static {
         TestDatabase.useForServices();
@@ -80,9 +74,10 @@ class BatchesIT {
     private KafkaTemplate<byte[], byte[]> kafka;
 
     @Autowired
-    private ConsumerFactory<byte[], byte[]> consumers;
+    private KafkaClients clients;
 
     @Autowired
+    @Qualifier(MessageListenerContainerFactory.NAME)
     private MessageListenerContainerFactory containers;
 
     @Autowired
@@ -369,26 +364,10 @@ class BatchesIT {
     }
 
     private ConcurrentMessageListenerContainer<byte[], byte[]> member(java.util.function.Consumer<String> handler) {
-        var member = containers.createContainer(new Notes(topic, handler));
+        var member = containers.createContainer(
+                new NoteReceiver(topic, topic, Note.class, note -> handler.accept(((Note) note).text())));
         members.add(member);
         return member;
-    }
-
-    private record Notes(String group, java.util.function.Consumer<String> handler) implements Receiver {
-        @Override
-        public Set<String> topics() {
-            return Set.of(group);
-        }
-
-        @Override
-        public Set<Class<?>> messages() {
-            return Set.of(Note.class);
-        }
-
-        @Override
-        public void handle(Object message, Envelope envelope) {
-            handler.accept(((Note) message).text());
-        }
     }
 
     private void send(int first, int count, int keys) {
@@ -412,7 +391,7 @@ class BatchesIT {
     private List<ConsumerRecord<byte[], byte[]>> deadLetters() {
         var partition = new TopicPartition(topic + "-dlt", 0);
         var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-        try (var consumer = consumers.createConsumer("reader", "")) {
+        try (var consumer = clients.consumers().createConsumer("reader", "")) {
             consumer.assign(Set.of(partition));
             consumer.seekToBeginning(Set.of(partition));
             await().atMost(PATIENCE).until(() -> {

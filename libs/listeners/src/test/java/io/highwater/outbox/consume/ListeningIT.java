@@ -6,10 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.TestApplication;
+import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.tracing.Tracer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,20 +38,11 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
-import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 
 /// From a record to its handler and back, over a broker.
-@SpringBootTest(
-        classes = TestApplication.class,
-        properties = {
-            "highwater.database=payments",
-            "highwater.topics.partitions=1",
-            // The records of the test bring their own trace.
-            "spring.kafka.template.observation-enabled=false"
-        })
+@SpringBootTest(classes = TestApplication.class)
 @Import(ListeningIT.Handlers.class)
-@SuppressWarnings("deprecation")
 class ListeningIT {
     static {
         TestDatabase.useForServices();
@@ -62,7 +57,13 @@ class ListeningIT {
     private KafkaTemplate<byte[], byte[]> kafka;
 
     @Autowired
-    private ConsumerFactory<byte[], byte[]> consumers;
+    private KafkaClients clients;
+
+    @Autowired
+    private Inbox inbox;
+
+    @Autowired
+    private CleanupJob cleanup;
 
     @Autowired
     private Handlers handlers;
@@ -93,11 +94,23 @@ class ListeningIT {
     }
 
     @Test
-    void aReplayableMessageIsHandledEachTime() {
-        send(id, "Question.v1", "{\"text\": \"who?\"}");
-        send(id, "Question.v1", "{\"text\": \"who?\"}");
+    void eachConsumerHasItsOwnInbox() {
+        assertThat(inbox.accept("one", List.of(id))).containsExactly(id);
 
-        awaitHandled("who?", "who?");
+        assertThat(inbox.accept("one", List.of(id))).isEmpty();
+        assertThat(inbox.accept("two", List.of(id))).containsExactly(id);
+    }
+
+    @Test
+    void theCleanupForgetsOldMessages() {
+        jdbc.sql("""
+            INSERT INTO inbox_message (consumer, message_id, received_at)
+            VALUES (:id, 'old', now() - interval '15 days'), (:id, 'new', now() - interval '13 days')\
+            """).param("id", id).update();
+
+        cleanup.run();
+
+        assertThat(inbox.accept(id, List.of("old", "new"))).containsExactly("old");
     }
 
     @Test
@@ -253,7 +266,7 @@ class ListeningIT {
 
     private List<ConsumerRecord<byte[], byte[]>> deadLetters() {
         var partition = new TopicPartition(TOPIC + "-dlt", 0);
-        try (var consumer = consumers.createConsumer("reader", "")) {
+        try (var consumer = clients.consumers().createConsumer("reader", "")) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             var end = consumer.endOffsets(List.of(partition)).get(partition);
@@ -330,24 +343,27 @@ class ListeningIT {
         }
 
         @Bean
-        Subscription notes(Outbox outbox, Tracer tracer) {
-            return Subscription.of("listening-" + UUID.randomUUID())
-                    .on(TOPIC, Note.class, (note, _) -> take(note, outbox, tracer))
-                    .onEvery(TOPIC, Question.class, (question, _) -> handled.add(question.text()))
-                    .build();
+        MeterRegistry meters() {
+            return new SimpleMeterRegistry();
+        }
+
+        @Bean
+        Receiver notes(Outbox outbox, Tracer tracer) {
+            return new NoteReceiver(
+                    "listening-" + UUID.randomUUID(), TOPIC, Note.class, note -> take((Note) note, outbox, tracer));
         }
 
         private void take(Note note, Outbox outbox, Tracer tracer) {
             outbox.append("somewhere", "key", note);
             if (outages.getAndDecrement() > 0) {
-                throw new DataAccessResourceFailureException("away");
+                throw new DataAccessResourceFailureException("down");
             }
             if (errors.getAndDecrement() > 0) {
                 throw new NoClassDefFoundError("half deployed");
             }
             handled.add(note.text());
             traces.add(tracer.currentSpan().context().traceId());
-            orders.add(MDC.get("orderId"));
+            orders.add(MDC.get("correlationId"));
             if (note.text().equals("defect")) {
                 throw new IllegalStateException("no good");
             }

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.highwater.contracts.orders.ConfirmOrder;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.TestApplication;
-import io.highwater.outbox.UuidV7;
-import io.highwater.outbox.participant.OldSagaSteps;
-import io.highwater.outbox.participant.SagaStepSettings;
-import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.testing.TestDatabase;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -24,26 +20,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-@SpringBootTest(
-        classes = TestApplication.class,
-        properties = {"highwater.bootstrap-servers=localhost:1", "highwater.database=sagas"})
-@SuppressWarnings("deprecation")
-class HousekeepingIT {
+@SpringBootTest(classes = TestApplication.class)
+class OutboxDaysIT {
     static {
         TestDatabase.useForServices();
     }
 
     private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
     private static final LocalDate LONG_AGO = LocalDate.of(2020, 1, 1);
-
-    @Autowired
-    private ApplicationContext context;
 
     @Autowired
     private JdbcClient jdbc;
@@ -71,64 +58,6 @@ class HousekeepingIT {
         for (var day = 1; day <= 5; day++) {
             jdbc.sql("DROP TABLE IF EXISTS outbox_event_2020010" + day).update();
         }
-    }
-
-    @Test
-    void onlyAServiceThatCarriesOutStepsLooksForOldOnes() {
-        assertThat(schedule()).doesNotContain(OldSagaSteps.class.getName() + ".run");
-
-        context.getBean(SagaSteps.class);
-
-        assertThat(schedule()).contains(OldSagaSteps.class.getName() + ".run");
-    }
-
-    private List<String> schedule() {
-        return context.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream()
-                .map(ScheduledTask::toString)
-                .toList();
-    }
-
-    @Test
-    void stepsOfOldSagasAreForgotten() {
-        jdbc.sql("INSERT INTO saga_step (saga_id, step) VALUES (:saga, 'reserve'), (:saga, 'release')")
-                .param("saga", UuidV7.next(Clock.systemUTC()))
-                .update();
-        var settings = new SagaStepSettings(Duration.ofDays(365));
-
-        var soon = Clock.offset(Clock.systemUTC(), Duration.ofDays(364));
-        new OldSagaSteps(jdbc, settings, soon).run();
-        assertThat(count("saga_step")).isEqualTo(2);
-        var later = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        new OldSagaSteps(jdbc, settings, later).run();
-        assertThat(count("saga_step")).isZero();
-    }
-
-    @Test
-    void deletingReadsNothingThatStays() {
-        transactions.executeWithoutResult(transaction -> {
-            jdbc.sql("""
-                INSERT INTO saga_step (saga_id, step, done_at)
-                SELECT uuidv7(age), 'reserve', now() + age
-                FROM (SELECT CASE WHEN n <= 1500 THEN interval '-2 years' ELSE interval '-1 day' END AS age
-                      FROM generate_series(1, 50000) n) rows\
-                """).update();
-            jdbc.sql("ANALYZE saga_step").update();
-            jdbc.sql("SET LOCAL plan_cache_mode = force_generic_plan").update();
-            var before = rowsRead("saga_step");
-
-            new OldSagaSteps(jdbc, new SagaStepSettings(Duration.ofDays(365)), Clock.systemUTC()).run();
-
-            assertThat(rowsRead("saga_step") - before).isLessThan(10_000);
-            assertThat(count("saga_step")).isEqualTo(48_500);
-            transaction.setRollbackOnly();
-        });
-    }
-
-    private long rowsRead(String table) {
-        return jdbc.sql("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = :table")
-                .param("table", table)
-                .query(Long.class)
-                .single();
     }
 
     @Test
@@ -208,21 +137,17 @@ class HousekeepingIT {
     }
 
     @Test
-    void oldMessagesAreForgotten() {
-        jdbc.sql("""
-            INSERT INTO inbox_message (consumer, message_id, received_at)
-            SELECT 'one', 'old-' || n, now() - interval '15 days' FROM generate_series(1, 2500) n\
-            """).update();
-        jdbc.sql("INSERT INTO inbox_message (consumer, message_id) VALUES ('one', 'new')")
-                .update();
-        var settings = new HousekeepingSettings(Duration.ofDays(3), Duration.ofDays(14));
+    void aCleanupThatFailsDoesNotStopTheNext() {
+        var longAgo = Clock.fixed(LONG_AGO.atStartOfDay().toInstant(ZoneOffset.UTC), ZoneOffset.UTC);
+        var broken = new Expiry(
+                "rows",
+                Duration.ofDays(1),
+                longAgo,
+                (_, _) -> jdbc.sql("DELETE FROM nothing").update());
 
-        new Housekeeping(days, jdbc, settings, Clock.systemUTC()).run();
+        new CleanupJob(List.of(broken, new OutboxUpkeep(days, Duration.ofDays(3), longAgo))).run();
 
-        assertThat(count("inbox_message")).isEqualTo(1);
-        var later = Clock.offset(Clock.systemUTC(), Duration.ofDays(15));
-        assertThat(new Housekeeping(days, jdbc, settings, later).forgetOldMessages())
-                .isEqualTo(1);
+        assertThat(exists("outbox_event_20200104")).isTrue();
     }
 
     private void writeSomething() {

@@ -1,0 +1,23 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.Envelope;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Takes one type of message from one topic.
+record NoteReceiver(String group, String topic, Class<?> type, Consumer<Object> handler) implements Receiver {
+    @Override
+    public Set<String> topics() {
+        return Set.of(topic);
+    }
+
+    @Override
+    public Set<Class<?>> messages() {
+        return Set.of(type);
+    }
+
+    @Override
+    public void handle(Object message, Envelope envelope) {
+        handler.accept(message);
+    }
+}

@@ -1,0 +1,2 @@
+CREATE TABLE note (text text);
+INSERT INTO note VALUES ('first');
