@@ -181,6 +181,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>highwater-saga</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>highwater-saga-participant</artifactId>
         <version>${project.version}</version>
       </dependency>

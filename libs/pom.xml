@@ -22,6 +22,7 @@
     <module>outbox</module>
     <module>outbox-starter</module>
     <module>rest-access</module>
+    <module>saga</module>
     <module>saga-participant</module>
     <module>service-defaults</module>
     <module>testing/apache-kafka-testing</module>

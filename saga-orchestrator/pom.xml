@@ -23,11 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>highwater-outbox</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>highwater-listeners</artifactId>
+      <artifactId>highwater-saga</artifactId>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
@@ -35,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-data-jpa</artifactId>
+      <artifactId>spring-boot-starter-validation</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -48,16 +44,6 @@
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>platform-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.modulith</groupId>
-      <artifactId>spring-modulith-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

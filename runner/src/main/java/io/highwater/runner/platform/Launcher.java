@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 ///
 /// Thread-safety: safe.
 record Launcher(Installation installation) {
-    /// The services that have an archive. Those with a database share the first, which therefore gains most.
-    private static final List<String> TRAINERS = List.of(Ports.ORDER, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE);
+    /// The services that have an archive. Those with JPA share the first, which therefore gains most.
+    private static final List<String> TRAINERS =
+            List.of(Ports.ORDER, Ports.SAGA, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE);
 
     /// The last arguments of `java`.
     ///

@@ -19,6 +19,6 @@ public final class Delivery {
     }
 
     public void deliver(List<ConsumerRecord<byte[], byte[]>> messages) {
-        listener.onMessage(messages, null, new MockConsumer<>("earliest"));
+        listener.onMessage(messages, new MockConsumer<>("earliest"));
     }
 }

@@ -5,7 +5,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -25,6 +27,7 @@ public final class Subscriptions implements SmartLifecycle {
     private final Clock clock;
     private volatile Listeners listeners;
     private volatile @Nullable Instant listeningSince;
+    private final Map<String, Instant> groupsListeningSince = new ConcurrentHashMap<>();
     private @Nullable Thread starter;
 
     /// @param topics     what they need, asked for at the start
@@ -63,6 +66,11 @@ public final class Subscriptions implements SmartLifecycle {
         return Optional.ofNullable(listeningSince);
     }
 
+    /// The same for the listener of one consumer group, whatever the others have got.
+    public Optional<Instant> listeningSince(String group) {
+        return Optional.ofNullable(groupsListeningSince.get(group));
+    }
+
     @Override
     public synchronized void start() {
         starter = Thread.ofVirtual().name("subscriptions").start(this::startWhenBrokerIsThere);
@@ -96,6 +104,10 @@ public final class Subscriptions implements SmartLifecycle {
     }
 
     private void noteListening(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members) {
+        members.stream()
+                .filter(member -> !member.getAssignedPartitions().isEmpty())
+                .forEach(member ->
+                        groupsListeningSince.putIfAbsent(String.valueOf(member.getGroupId()), clock.instant()));
         if (listeningSince == null
                 && members.stream()
                         .noneMatch(member -> member.getAssignedPartitions().isEmpty())) {

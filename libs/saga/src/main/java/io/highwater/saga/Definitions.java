@@ -1,0 +1,111 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.Step;
+import io.highwater.saga.store.StoredSaga;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The definitions of an application, by type and version.
+final class Definitions {
+    private final Map<String, NavigableMap<Integer, SagaDefinition<?>>> byType = new TreeMap<>();
+    private final JsonMapper json;
+
+    /// @param json writes and reads the data of sagas
+    Definitions(List<SagaDefinition<?>> definitions, JsonMapper json) {
+        this.json = json;
+        for (var definition : definitions) {
+            var versions = byType.computeIfAbsent(definition.type(), _ -> new TreeMap<>());
+            if (versions.put(definition.version(), definition) != null) {
+                throw new SetupException(
+                        "Two beans define %s: give the changed one the next version.".formatted(definition));
+            }
+        }
+    }
+
+    List<SagaDefinition<?>> all() {
+        return byType.values().stream()
+                .flatMap(versions -> versions.values().stream())
+                .toList();
+    }
+
+    /// The version under which new sagas start.
+    ///
+    /// @throws IllegalArgumentException when the type is not defined
+    SagaDefinition<?> newest(String type) {
+        var versions = byType.get(type);
+        if (versions == null) {
+            throw new IllegalArgumentException(
+                    "no SagaDefinition bean has the type %s, only %s".formatted(type, byType.keySet()));
+        }
+        return versions.lastEntry().getValue();
+    }
+
+    /// The definition that has the type and the version of this saga, whatever its steps are by now.
+    Optional<SagaDefinition<?>> of(StoredSaga saga) {
+        return Optional.ofNullable(byType.getOrDefault(saga.type(), Collections.emptyNavigableMap())
+                .get(saga.version()));
+    }
+
+    /// The definition under which this saga goes on.
+    ///
+    /// @throws StrandedException when its version is gone, or has other steps now
+    SagaDefinition<?> toRun(StoredSaga saga) {
+        var definition = of(saga).orElseThrow(() -> new StrandedException(
+                saga, "which is not defined: keep its definition beside the new one until its sagas have ended"));
+        var names = saga.state().steps().stream().map(StepState::name).toList();
+        var sameSteps = saga.outline().isEmpty()
+                ? names.equals(definition.steps().stream().map(Step::name).toList())
+                : saga.outline().equals(definition.outline());
+        if (!sameSteps) {
+            throw new StrandedException(
+                    saga,
+                    "whose steps have changed from [%s] to [%s]: restore them, and define the new steps as version %s"
+                            .formatted(
+                                    saga.outline().isEmpty() ? String.join(", ", names) : saga.outline(),
+                                    definition.outline(),
+                                    newest(saga.type()).version() + 1));
+        }
+        return definition;
+    }
+
+    /// The data of a new saga as JSON.
+    ///
+    /// @throws IllegalArgumentException when it cannot be read back, which would stop the saga at its first reply
+    String write(Object data, SagaDefinition<?> definition) {
+        try {
+            var written = json.writeValueAsString(data);
+            json.readValue(written, definition.dataType());
+            return written;
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(
+                    "Jackson cannot write and read the data of %s: %s".formatted(definition, e.getOriginalMessage()),
+                    e);
+        }
+    }
+
+    /// @throws StrandedException when the stored data does not fit the definition's class
+    <D> D dataOf(StoredSaga saga, SagaDefinition<D> definition) {
+        try {
+            return json.readValue(saga.data(), definition.dataType());
+        } catch (JacksonException e) {
+            var stranded = new StrandedException(
+                    saga,
+                    "whose class %s cannot read the data of saga %s: restore the class, and give the new one to version %s"
+                            .formatted(
+                                    definition.dataType().getSimpleName(),
+                                    saga.id(),
+                                    newest(saga.type()).version() + 1));
+            stranded.initCause(e);
+            throw stranded;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.OutboxMessage;
+import io.highwater.saga.engine.Decision.Command;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.context.ApplicationEventPublisher;
+
+/// Where a decision leaves the engine: timeline to the database, commands to the outbox, the end to the application,
+/// and all of it to the log and the counters.
+final class SagaOutlet {
+    private static final Logger LOG = LoggerFactory.getLogger(SagaOutlet.class);
+
+    private final SagaStore store;
+    private final Outbox outbox;
+    private final ApplicationEventPublisher application;
+    private final Counter counter;
+
+    SagaOutlet(SagaStore store, Outbox outbox, ApplicationEventPublisher application, Counter counter) {
+        this.store = store;
+        this.outbox = outbox;
+        this.application = application;
+        this.counter = counter;
+    }
+
+    /// Counts what has happened to sagas.
+    interface Counter {
+        Counter NONE = (_, _) -> {};
+
+        void count(String type, TimelineEntry.What what);
+    }
+
+    /// @param saga as it was before
+    void release(StoredSaga saga, Moved moved) {
+        store.note(saga.id(), moved.timeline());
+        moved.commands().forEach(command -> send(saga, command));
+        AfterCommit.run(() -> moved.timeline().forEach(entry -> tell(saga, entry)));
+        var state = moved.state();
+        if (state.status().isFinal() && !saga.state().status().isFinal()) {
+            application.publishEvent(
+                    new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
+        }
+    }
+
+    private void send(StoredSaga saga, Command command) {
+        outbox.append(OutboxMessage.of(command.topic(), command.sagaId().toString(), command.message())
+                .withId(command.id())
+                .withSubject(saga.businessKey())
+                .withCorrelationId(saga.businessKey()));
+    }
+
+    private void tell(StoredSaga saga, TimelineEntry entry) {
+        counter.count(saga.type(), entry.what());
+        LOG.atLevel(level(entry.what())).addKeyValue("sagaId", saga.id()).log(() -> sentence(entry));
+    }
+
+    /// `step succeeded, reserve-stock: StockReserved`
+    private static String sentence(TimelineEntry entry) {
+        var what = entry.what() == TimelineEntry.What.TURNED_BACK
+                ? "compensating"
+                : entry.what().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        var step = entry.step().isEmpty() ? "" : ", " + entry.step();
+        var detail = entry.detail().isEmpty() ? "" : ": " + entry.detail();
+        // A detail may be a customer's text, which must not forge a line of the log.
+        return (what + step + detail).replaceAll("\\p{Cc}", "?");
+    }
+
+    private static Level level(TimelineEntry.What what) {
+        return switch (what) {
+            case OPERATOR_NEEDED -> Level.ERROR;
+            case ANSWER_OVERDUE, EXPIRED -> Level.WARN;
+            case STARTED,
+                    TURNED_BACK,
+                    COMPLETED,
+                    REJECTED,
+                    OPERATOR_RETRIED,
+                    OPERATOR_COMPENSATED,
+                    OPERATOR_SKIPPED,
+                    CANCEL_ACCEPTED,
+                    CANCEL_IGNORED,
+                    SUSPENDED,
+                    RESUMED -> Level.INFO;
+            case START_IGNORED,
+                    COMMAND_SENT,
+                    COMMAND_SENT_AGAIN,
+                    COMMAND_HELD,
+                    STEP_SUCCEEDED,
+                    STEP_REFUSED,
+                    STEP_COMPENSATED,
+                    ANSWER_IGNORED -> Level.DEBUG;
+        };
+    }
+}

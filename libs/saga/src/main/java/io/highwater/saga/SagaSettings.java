@@ -1,0 +1,45 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.housekeeping.Expiry;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// Settings of the sagas of an application. How long a saga waits is part of its definition.
+///
+/// @param group           Consumer group that reads the replies. No other listener may use it. By default the
+///                        application's name, followed by "-sagas".
+/// @param scanInterval    How often deadlines are checked.
+/// @param grace           After a start, replies that waited in the topics are read for this time before deadlines
+///                        are checked.
+/// @param metricsInterval How often the gauges are read from the database.
+/// @param keep            How long a saga that has ended stays stored, with its timeline; 0 is for ever. At least 14
+///                        days, or a repeated message would start the saga again.
+/// @param allowStranded   Whether the application starts although running sagas lack their definition. They are
+///                        logged, and wait until it is back.
+/// @param businessKeyName What the business key is called in the MDC and in the operator endpoints.
+@ConfigurationProperties("highwater.saga")
+public record SagaSettings(
+        @Nullable String group,
+        @DefaultValue("500ms") Duration scanInterval,
+        @DefaultValue("10s") Duration grace,
+        @DefaultValue("10s") Duration metricsInterval,
+        @DefaultValue("365d") Duration keep,
+        @DefaultValue("false") boolean allowStranded,
+        @DefaultValue("businessKey") String businessKeyName) {
+    public SagaSettings {
+        Expiry.requireLongerThanInbox("highwater.saga.keep", keep);
+        if (scanInterval.toMillis() < 1 || metricsInterval.toMillis() < 1) {
+            throw new IllegalArgumentException(
+                    "highwater.saga.scan-interval and metrics-interval must be at least 1ms");
+        }
+        if (businessKeyName.isBlank()) {
+            throw new IllegalArgumentException("highwater.saga.business-key-name must not be empty");
+        }
+    }
+
+    String groupOf(String application) {
+        return group == null || group.isBlank() ? application + "-sagas" : group;
+    }
+}

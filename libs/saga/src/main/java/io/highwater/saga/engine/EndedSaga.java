@@ -1,0 +1,31 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.Decision.Refused;
+import io.highwater.saga.engine.TimelineEntry.What;
+import java.time.Instant;
+import java.util.List;
+
+/// The rules for a saga that has ended: it only takes note. They need no definition, which may be long gone.
+public final class EndedSaga {
+    private static final String WHY = "the saga has ended";
+
+    /// The answer to every [Operation].
+    public static final Refused REFUSAL = new Refused(WHY);
+
+    private EndedSaga() {}
+
+    public static Moved on(SagaState state, SagaEvent event, Instant now) {
+        List<TimelineEntry> noted = switch (event) {
+            case SagaEvent.Replied reply -> note(now, What.ANSWER_IGNORED, reply.name() + ": " + WHY);
+            case SagaEvent.CancelRequested _ -> note(now, What.CANCEL_IGNORED, WHY);
+            case SagaEvent.StartedAgain _ -> note(now, What.START_IGNORED, Turn.STARTED_BEFORE);
+            case SagaEvent.DeadlinePassed _ -> List.of();
+        };
+        return new Moved(state, List.of(), noted);
+    }
+
+    private static List<TimelineEntry> note(Instant now, What what, String detail) {
+        return List.of(new TimelineEntry(now, what, TimelineEntry.SAGA, "", detail));
+    }
+}

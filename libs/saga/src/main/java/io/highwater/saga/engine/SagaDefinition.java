@@ -1,0 +1,349 @@
+package io.highwater.saga.engine;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One version of what a saga does: compensatable steps, then at most one pivot, then retriable steps.
+///
+/// ```java
+/// SagaDefinition.of("trip", 1, Trip.class)
+///         .sideBySide(
+///                 compensatable("book-flight", bookFlight, cancelFlight),
+///                 compensatable("book-hotel", bookHotel, cancelHotel))
+///         .step(pivot("charge-card", chargeCard))
+///         .repliesOn("trip_replies")
+///         .build();
+/// ```
+///
+/// Once the pivot (or without one the first retriable step) is sent, the saga cannot be cancelled and does not time
+/// out. Only a refusal of the pivot still compensates it.
+///
+/// **A saga runs to its end under the version that it started with.** To add, remove, rename or move a step, define
+/// the next version, and keep this one until its sagas have ended.
+///
+/// Thread-safety: immutable.
+///
+/// @param <D> what a saga knows from its start on; the commands are built from it
+public final class SagaDefinition<D> {
+    /// Name of the rejection in timelines and in states.
+    public static final String REJECTION = "rejection";
+
+    private static final int MAX_TYPE_CHARS = 32;
+    private static final int MAX_STEP_CHARS = 64;
+
+    private final String type;
+    private final int version;
+    private final Class<D> dataType;
+    private final List<Stage<D>> stages;
+    private final List<Step<D>> steps;
+    private final Map<String, Stage<D>> stagesByStep = new HashMap<>();
+    private final Map<String, Step<D>> stepsByName = new HashMap<>();
+    private final @Nullable Exchange<D> rejection;
+    private final Timing timing;
+    private final List<Route> routes;
+    private final String outline;
+
+    private SagaDefinition(Builder<D> builder) {
+        type = builder.type;
+        version = builder.version;
+        dataType = builder.dataType;
+        stages = List.copyOf(builder.stages);
+        steps = stages.stream().flatMap(stage -> stage.steps().stream()).toList();
+        steps.forEach(step -> stepsByName.put(step.name(), step));
+        stages.forEach(stage -> stage.steps().forEach(step -> stagesByStep.put(step.name(), stage)));
+        rejection = builder.rejection;
+        timing = builder.timing;
+        outline = stages.stream().map(Stage::outline).collect(Collectors.joining(", "));
+        requireDistinctNames();
+        requireOrderOfKinds();
+        routes = Stream.concat(
+                        builder.requests.stream(),
+                        replyTypes().stream().flatMap(reply -> routesOf(reply, builder.replies).stream()))
+                .toList();
+    }
+
+    /// Begins a definition.
+    ///
+    /// @param type    name of this kind of saga, 1 to 32 characters; stored with each saga
+    /// @param version from 1; new sagas start under the highest one
+    public static <D> Builder<D> of(String type, int version, Class<D> dataType) {
+        requireName("a saga's type", type, MAX_TYPE_CHARS);
+        if (version < 1) {
+            throw new IllegalArgumentException(
+                    "the version of saga %s must be at least 1 but is %s".formatted(type, version));
+        }
+        return new Builder<>(type, version, dataType);
+    }
+
+    public String type() {
+        return type;
+    }
+
+    public int version() {
+        return version;
+    }
+
+    public Class<D> dataType() {
+        return dataType;
+    }
+
+    /// In the order in which they are taken.
+    public List<Stage<D>> stages() {
+        return stages;
+    }
+
+    /// The steps of all stages.
+    public List<Step<D>> steps() {
+        return steps;
+    }
+
+    /// The step of that name.
+    public Optional<Step<D>> step(String name) {
+        return Optional.ofNullable(stepsByName.get(name));
+    }
+
+    /// What is sent last when everything is compensated.
+    public Optional<Exchange<D>> rejection() {
+        return Optional.ofNullable(rejection);
+    }
+
+    public Timing timing() {
+        return timing;
+    }
+
+    /// What must stay the same within a version: `book-flight + book-hotel (compensatable), charge-card (pivot)`.
+    public String outline() {
+        return outline;
+    }
+
+    /// The steps, their replies and their compensations as a [Mermaid](https://mermaid.js.org) flowchart.
+    public String toMermaid() {
+        return new Diagram<>(this).draw();
+    }
+
+    /// By topic, the types of the messages that start, cancel or reply to such a saga.
+    public Map<String, Set<Class<?>>> messageTypes() {
+        var types = new LinkedHashMap<String, Set<Class<?>>>();
+        routes.forEach(route ->
+                types.computeIfAbsent(route.topic(), _ -> new LinkedHashSet<>()).add(route.type()));
+        return types;
+    }
+
+    /// What a message means to sagas of this definition; often nothing.
+    ///
+    /// @param key of its record
+    /// @throws IllegalArgumentException when the key should be the id of a saga, and is none
+    public List<Input> inputs(String topic, String key, Object message) {
+        return routes.stream()
+                .filter(route -> route.topic().equals(topic) && route.type().isInstance(message))
+                .map(route -> route.meaning().apply(key, message))
+                .toList();
+    }
+
+    /// What is sent and awaited in that leg of that step.
+    ///
+    /// @throws IllegalArgumentException when there is no such step, or it has no such leg
+    public Exchange<D> exchange(Leg leg, String step) {
+        Optional<Exchange<D>> exchange = switch (leg) {
+            case ACTION -> step(step).map(Step::action);
+            case COMPENSATION -> step(step).flatMap(SagaDefinition::compensationOf);
+            case REJECTION -> rejection();
+        };
+        return exchange.orElseThrow(
+                () -> new IllegalArgumentException("%s has no %s of step %s".formatted(this, leg, step)));
+    }
+
+    /// Whether the saga with this id has a command with that id, sent or not.
+    public boolean hasCommand(UUID sagaId, UUID commandId) {
+        return commandId.equals(CommandIds.of(sagaId, Leg.REJECTION, REJECTION))
+                || steps.stream()
+                        .anyMatch(step -> commandId.equals(CommandIds.of(sagaId, Leg.ACTION, step.name()))
+                                || commandId.equals(CommandIds.of(sagaId, Leg.COMPENSATION, step.name())));
+    }
+
+    /// `saga trip version 2`
+    @Override
+    public String toString() {
+        return "saga %s version %s".formatted(type, version);
+    }
+
+    Stage<D> stageOf(String step) {
+        return Objects.requireNonNull(stagesByStep.get(step), step);
+    }
+
+    Set<Class<?>> replyTypes() {
+        var types = new LinkedHashSet<Class<?>>();
+        for (var step : steps) {
+            types.addAll(step.action().replyTypes());
+            compensationOf(step).ifPresent(compensation -> types.addAll(compensation.replyTypes()));
+        }
+        rejection().ifPresent(exchange -> types.addAll(exchange.replyTypes()));
+        return types;
+    }
+
+    private static <D> Optional<Exchange<D>> compensationOf(Step<D> step) {
+        return step instanceof Step.Compensatable<D> it ? Optional.of(it.compensation()) : Optional.empty();
+    }
+
+    /// On each topic, the first route that fits.
+    private List<Route> routesOf(Class<?> reply, List<Route> declared) {
+        var byTopic = new LinkedHashMap<String, Route>();
+        declared.stream()
+                .filter(route -> route.type().isAssignableFrom(reply))
+                .forEach(route -> byTopic.putIfAbsent(route.topic(), route.narrowedTo(reply)));
+        if (byTopic.isEmpty()) {
+            throw new IllegalArgumentException("%s does not say where the reply %s arrives: add repliesOn(topic)"
+                    .formatted(this, reply.getSimpleName()));
+        }
+        return List.copyOf(byTopic.values());
+    }
+
+    private void requireDistinctNames() {
+        var names = new HashSet<String>();
+        for (var step : steps) {
+            requireName("a step's name", step.name(), MAX_STEP_CHARS);
+            if (step.name().equals(REJECTION) || !names.add(step.name())) {
+                throw new IllegalArgumentException("in %s the step name %s is taken".formatted(this, step.name()));
+            }
+        }
+    }
+
+    private void requireOrderOfKinds() {
+        if (stages.isEmpty()) {
+            throw new IllegalArgumentException("%s needs at least one step".formatted(this));
+        }
+        var earlier = StepKind.COMPENSATABLE;
+        for (var stage : stages) {
+            if (stage.kind().compareTo(earlier) < 0 || (stage.kind() == StepKind.PIVOT && earlier == StepKind.PIVOT)) {
+                throw new IllegalArgumentException(
+                        "in %s, %s cannot follow a %s step".formatted(this, stage.outline(), earlier));
+            }
+            earlier = stage.kind();
+        }
+    }
+
+    private static void requireName(String what, String name, int maxChars) {
+        if (name.isBlank() || name.length() > maxChars) {
+            throw new IllegalArgumentException(
+                    "%s must have 1 to %s characters but is \"%s\"".formatted(what, maxChars, name));
+        }
+    }
+
+    /// Collects the steps in their order, and the messages that the saga reads. Not thread-safe.
+    public static final class Builder<D> {
+        private final String type;
+        private final int version;
+        private final Class<D> dataType;
+        private final List<Stage<D>> stages = new ArrayList<>();
+        private final List<Route> requests = new ArrayList<>();
+        private final List<Route> replies = new ArrayList<>();
+        private @Nullable Exchange<D> rejection;
+        private Timing timing = Timing.DEFAULT;
+
+        private Builder(String type, int version, Class<D> dataType) {
+            this.type = type;
+            this.version = version;
+            this.dataType = dataType;
+        }
+
+        /// The next step.
+        public Builder<D> step(Step<D> step) {
+            stages.add(new Stage<>(List.of(step)));
+            return this;
+        }
+
+        /// The next steps, whose commands are sent together: all compensatable, or all retriable. When one of them
+        /// fails, the others are compensated at once, whether they have replied or not.
+        @SafeVarargs
+        public final Builder<D> sideBySide(Step<D>... steps) {
+            var together = new ArrayList<Step<D>>();
+            for (var step : steps) {
+                together.add(step);
+            }
+            stages.add(new Stage<>(together));
+            return this;
+        }
+
+        /// Sent last when everything is compensated, to tell whoever started the saga. Optional.
+        public Builder<D> rejection(Exchange<D> exchange) {
+            if (exchange.canBeRefused()) {
+                throw new IllegalArgumentException("the rejection of saga %s must not be refusable".formatted(type));
+            }
+            rejection = exchange;
+            return this;
+        }
+
+        /// [Timing#DEFAULT] unless given.
+        public Builder<D> timing(Timing given) {
+            timing = given;
+            return this;
+        }
+
+        /// Replies arrive on this topic, and the key of each is the id of its saga.
+        public Builder<D> repliesOn(String topic) {
+            replies.add(Route.of(topic, Object.class, (key, reply) -> new Input.ReplyTo(sagaIdOf(key, reply))));
+            return this;
+        }
+
+        /// Replies of this type or its subtypes arrive on this topic, and contain the id of their saga.
+        public <R> Builder<D> repliesBySagaId(String topic, Class<R> replyType, Function<R, UUID> sagaId) {
+            replies.addFirst(Route.of(topic, replyType, (_, reply) -> new Input.ReplyTo(sagaId.apply(reply))));
+            return this;
+        }
+
+        /// Replies of this type or its subtypes arrive on this topic, and contain the business key of their saga: for
+        /// a participant that replies with its ordinary events.
+        public <R> Builder<D> repliesByBusinessKey(String topic, Class<R> replyType, Function<R, String> businessKey) {
+            replies.addFirst(Route.of(topic, replyType, (_, reply) -> new Input.ReplyAbout(businessKey.apply(reply))));
+            return this;
+        }
+
+        /// Each such message starts a saga, as long as this is the highest version. Optional: code can start one, too.
+        public <M> Builder<D> startedBy(
+                String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, D> data) {
+            requests.add(Route.of(
+                    topic,
+                    messageType,
+                    (_, message) -> new Input.Start(businessKey.apply(message), data.apply(message))));
+            return this;
+        }
+
+        /// Each such message cancels its saga, unless it is too late. Optional: code can cancel one, too.
+        public <M> Builder<D> cancelledBy(
+                String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, String> reason) {
+            requests.add(Route.of(
+                    topic,
+                    messageType,
+                    (_, message) -> new Input.Cancel(businessKey.apply(message), reason.apply(message))));
+            return this;
+        }
+
+        /// @throws IllegalArgumentException when a name is taken, the kinds of steps are out of order, or a reply has
+        ///     no topic
+        public SagaDefinition<D> build() {
+            return new SagaDefinition<>(this);
+        }
+
+        private static UUID sagaIdOf(String key, Object reply) {
+            try {
+                return UUID.fromString(key);
+            } catch (IllegalArgumentException _) {
+                throw new IllegalArgumentException("the key of the reply %s must be the id of its saga but is \"%s\""
+                        .formatted(reply.getClass().getSimpleName(), key));
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.SagaState.StepState;
+import java.time.Instant;
+import java.util.List;
+
+/// Moves sagas along their [SagaDefinition]. Pure: the same saga, state, event and time give the same decision.
+///
+/// Thread-safety: stateless.
+public final class SagaMachine<D> {
+    private final SagaDefinition<D> definition;
+
+    public SagaMachine(SagaDefinition<D> definition) {
+        this.definition = definition;
+    }
+
+    public SagaDefinition<D> definition() {
+        return definition;
+    }
+
+    /// Begins a saga: the commands of its first stage go out.
+    public Moved start(Saga<D> saga, Instant now) {
+        var turn = new Turn<>(definition, saga, initial(now), now);
+        turn.begin();
+        return turn.moved();
+    }
+
+    /// Takes one event. Events that do not fit the state are noted and change nothing else.
+    public Moved on(Saga<D> saga, SagaState state, SagaEvent event, Instant now) {
+        if (state.status().isFinal()) {
+            return EndedSaga.on(state, event, now);
+        }
+        var turn = new Turn<>(definition, saga, state, now);
+        switch (event) {
+            case SagaEvent.Replied reply -> turn.replied(reply);
+            case SagaEvent.DeadlinePassed _ -> turn.deadlinePassed();
+            case SagaEvent.CancelRequested request -> turn.cancelRequested(request);
+            case SagaEvent.StartedAgain _ -> turn.startedAgain();
+        }
+        return turn.moved();
+    }
+
+    /// Does what an operator asks for, if the state allows it.
+    public Decision operate(Saga<D> saga, SagaState state, Operation operation, Instant now) {
+        return state.status().isFinal()
+                ? EndedSaga.REFUSAL
+                : new Turn<>(definition, saga, state, now).operated(operation);
+    }
+
+    private SagaState initial(Instant now) {
+        var steps = definition.steps().stream()
+                .map(step -> new StepState(step.name(), StepStatus.PENDING))
+                .toList();
+        var expiresAt = now.plus(definition.timing().deadline());
+        return new SagaState(steps, List.of(), false, Failure.NONE, now, expiresAt);
+    }
+}

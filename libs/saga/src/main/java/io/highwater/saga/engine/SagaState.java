@@ -1,0 +1,94 @@
+package io.highwater.saga.engine;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Where a saga stands. It waits for the replies to the commands of one stage, or it has ended.
+///
+/// ```
+///              all actions done
+///   RUNNING ───────────────────────▶ COMPLETED
+///      │ refused; or silent or cancelled before the pivot is sent
+///      ▼
+///   COMPENSATING ──────────────────▶ REJECTED
+///              all compensated, rejection confirmed
+///
+///   RUNNING, COMPENSATING ⇄ NEEDS_OPERATOR   silent where there is no other way out; a reply or a retry goes on
+///   RUNNING, COMPENSATING ⇄ SUSPENDED        by operators: replies count, nothing is sent
+/// ```
+///
+/// @param steps     each step's progress, in the definition's order
+/// @param awaiting  the commands whose replies are awaited, all of one leg; empty when the saga has ended
+/// @param suspended whether an operator has stopped it from sending
+/// @param failure   why the saga compensates, or [Failure#NONE]
+/// @param expiresAt when it compensates by itself, unless the pivot is sent
+public record SagaState(
+        List<StepState> steps,
+        List<Awaiting> awaiting,
+        boolean suspended,
+        Failure failure,
+        Instant startedAt,
+        Instant expiresAt) {
+    public SagaState {
+        steps = List.copyOf(steps);
+        awaiting = List.copyOf(awaiting);
+    }
+
+    /// A command that has no reply yet.
+    ///
+    /// @param step    the step's name, or [SagaDefinition#REJECTION]
+    /// @param attempt how often it was sent in this round; 0 while it is held back
+    /// @param dueAt   when its reply is overdue; null when the saga is suspended, or the attempts are used up
+    public record Awaiting(
+            Leg leg, String step, int attempt, @Nullable Instant dueAt) {
+        boolean isHeld() {
+            return attempt == 0;
+        }
+
+        boolean isDue(Instant now) {
+            return dueAt != null && !now.isBefore(dueAt);
+        }
+
+        Awaiting withoutTimer() {
+            return new Awaiting(leg, step, attempt, null);
+        }
+    }
+
+    /// One step's progress.
+    public record StepState(String name, StepStatus status) {}
+
+    /// The state in one word.
+    public SagaStatus status() {
+        if (awaiting.isEmpty()) {
+            return failure.isNone() ? SagaStatus.COMPLETED : SagaStatus.REJECTED;
+        }
+        if (suspended) {
+            return SagaStatus.SUSPENDED;
+        }
+        if (awaiting.stream().anyMatch(awaited -> awaited.dueAt() == null)) {
+            return SagaStatus.NEEDS_OPERATOR;
+        }
+        return failure.isNone() ? SagaStatus.RUNNING : SagaStatus.COMPENSATING;
+    }
+
+    /// The awaited commands, those that need an operator first.
+    public List<Awaiting> awaitingByUrgency() {
+        return awaiting.stream()
+                .sorted(Comparator.comparing(awaited -> awaited.dueAt() != null))
+                .toList();
+    }
+
+    /// When the machine wants a [SagaEvent.DeadlinePassed]; empty when it waits for others only.
+    public Optional<Instant> wakeUp() {
+        Instant earliest = null;
+        for (var awaited : awaiting) {
+            if (awaited.dueAt() != null && (earliest == null || awaited.dueAt().isBefore(earliest))) {
+                earliest = awaited.dueAt();
+            }
+        }
+        return Optional.ofNullable(earliest);
+    }
+}

@@ -1,0 +1,34 @@
+package io.highwater.saga.engine;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/// Steps that run side by side; often only one. The next stage begins when all of them have succeeded.
+public record Stage<D>(List<Step<D>> steps) {
+    public Stage {
+        steps = List.copyOf(steps);
+        if (steps.isEmpty()) {
+            throw new IllegalArgumentException("name the steps that run side by side");
+        }
+        var kinds = steps.stream().map(Step::kind).distinct().toList();
+        if (steps.size() > 1 && (kinds.size() > 1 || kinds.contains(StepKind.PIVOT))) {
+            throw new IllegalArgumentException(
+                    "steps that run side by side must be all compensatable or all retriable, but %s are not"
+                            .formatted(names(steps)));
+        }
+    }
+
+    public StepKind kind() {
+        return steps.getFirst().kind();
+    }
+
+    /// `book-flight + book-hotel (compensatable)`
+    String outline() {
+        return "%s (%s)".formatted(names(steps), kind().name().toLowerCase(Locale.ROOT));
+    }
+
+    private static <D> String names(List<Step<D>> steps) {
+        return steps.stream().map(Step::name).collect(Collectors.joining(" + "));
+    }
+}

@@ -1,0 +1,197 @@
+package io.highwater.saga.store;
+
+import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.engine.TimelineEntry;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Writes sagas. What it reads stays locked until the end of the caller's transaction.
+///
+/// While a listener handles a batch, changes wait for its end and are written together. A saga that is read again
+/// before that is written first.
+///
+/// Thread-safety: any thread.
+public final class SagaStore {
+    public static final Schema SCHEMA = new Schema(
+            "sagas",
+            "saga_instance",
+            List.of("io/highwater/saga/schema/1-sagas.sql", "io/highwater/saga/schema/2-versions.sql"));
+
+    private final NamedParameterJdbcTemplate batches;
+    private final JdbcClient jdbc;
+    private final BatchWriter<SqlParameterSource> states = new BatchWriter<>(this::update);
+    private final BatchWriter<Line> timelines = new BatchWriter<>(this::insert);
+
+    public SagaStore(DataSource database) {
+        this.batches = new NamedParameterJdbcTemplate(new JdbcTemplate(database));
+        this.jdbc = JdbcClient.create(batches);
+    }
+
+    private record Line(UUID sagaId, TimelineEntry entry) {}
+
+    /// Adds a saga, unless its type and business key have one. Waits for a transaction that is adding the same.
+    ///
+    /// @return whether it was added
+    public boolean add(StoredSaga saga) {
+        var row = columnsOf(saga.id(), saga.state(), saga.updatedAt())
+                .addValue("type", saga.type())
+                .addValue("version", saga.version())
+                .addValue("outline", saga.outline())
+                .addValue("key", saga.businessKey())
+                .addValue("data", saga.data())
+                .addValue("traceparent", saga.traceparent());
+        return jdbc.sql("""
+            INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
+                wake_at, traceparent, started_at, updated_at)
+            VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
+                :wakeAt::timestamptz, :traceparent, :now, :now)
+            ON CONFLICT (type, business_key) DO NOTHING\
+            """).paramSource(row).update() == 1;
+    }
+
+    public Optional<StoredSaga> lock(UUID sagaId) {
+        return current(jdbc.sql(Columns.SELECT_SAGA + "WHERE saga_id = :id FOR NO KEY UPDATE")
+                .param("id", sagaId));
+    }
+
+    public Optional<StoredSaga> lock(String type, String businessKey) {
+        return current(jdbc.sql(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key FOR NO KEY UPDATE")
+                .param("type", type)
+                .param("key", businessKey));
+    }
+
+    /// The saga that is due for the longest time, passing over those that others have locked.
+    public Optional<UUID> lockNextDue(Instant now) {
+        return jdbc.sql("""
+            SELECT saga_id FROM saga_instance WHERE wake_at <= :now ORDER BY wake_at LIMIT 1
+            FOR NO KEY UPDATE SKIP LOCKED\
+            """).param("now", Columns.time(now)).query(UUID.class).optional();
+    }
+
+    /// Stores the next state of a saga that the caller has locked.
+    public void move(UUID sagaId, SagaState state, Instant now) {
+        changed().add(sagaId);
+        states.add(List.of(columnsOf(sagaId, state, now)));
+    }
+
+    /// Adds to a saga's timeline.
+    public void note(UUID sagaId, List<TimelineEntry> entries) {
+        timelines.add(entries.stream().map(entry -> new Line(sagaId, entry)).toList());
+    }
+
+    /// Puts off a due saga whose turn failed: by a second, and twice as long each time, up to five minutes.
+    public void putOff(UUID sagaId, Instant now) {
+        jdbc.sql("""
+            UPDATE saga_instance SET failed_turns = failed_turns + 1,
+                wake_at = :now + least(1 << least(failed_turns, 16), 300) * interval '1 second'
+            WHERE saga_id = :id AND wake_at IS NOT NULL\
+            """).param("id", sagaId).param("now", Columns.time(now)).update();
+    }
+
+    /// Deletes the oldest sagas that ended before then, with their timelines.
+    ///
+    /// @return how many; fewer than `limit` when none is left
+    public int deleteEndedBefore(Instant before, int limit) {
+        // Ids begin with the time, so the search ends at the first one that is kept.
+        return jdbc.sql("""
+            DELETE FROM saga_instance WHERE saga_id = ANY (ARRAY(
+                SELECT saga_id FROM saga_instance
+                WHERE saga_id < :firstKept AND updated_at < :before AND status IN ('COMPLETED', 'REJECTED')
+                ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
+            """)
+                .param("firstKept", UuidV7.firstAt(before))
+                .param("before", Columns.time(before))
+                .param("limit", limit)
+                .update();
+    }
+
+    private Optional<StoredSaga> current(JdbcClient.StatementSpec select) {
+        var found = select.query(Columns::saga).optional();
+        if (found.isEmpty() || !changed().contains(found.get().id())) {
+            return found;
+        }
+        states.flush();
+        return select.query(Columns::saga).optional();
+    }
+
+    /// The sagas that this thread's transaction has changed. One too many costs only a query, so inner transactions
+    /// and savepoints need no care.
+    private Set<UUID> changed() {
+        if (TransactionSynchronizationManager.getResource(this) instanceof Changed changed) {
+            return changed.sagaIds;
+        }
+        var changed = new Changed();
+        TransactionSynchronizationManager.registerSynchronization(changed);
+        TransactionSynchronizationManager.bindResource(this, changed);
+        return changed.sagaIds;
+    }
+
+    private static MapSqlParameterSource columnsOf(UUID sagaId, SagaState state, Instant now) {
+        var awaited = state.awaitingByUrgency();
+        return new MapSqlParameterSource()
+                .addValue("id", sagaId)
+                .addValue("state", StateJson.write(state))
+                .addValue("status", state.status().name())
+                .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
+                .addValue("reason", Columns.text(state.failure().reason()))
+                // As text: for a null of no known type, Spring would ask the database which type it wants.
+                .addValue("wakeAt", state.wakeUp().map(Instant::toString).orElse(null), Types.VARCHAR)
+                .addValue("now", Columns.time(now));
+    }
+
+    private void update(List<SqlParameterSource> rows) {
+        batches.batchUpdate("""
+            UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
+                wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now
+            WHERE saga_id = :id\
+            """, rows.toArray(SqlParameterSource[]::new));
+    }
+
+    private void insert(List<Line> lines) {
+        jdbc.sql("""
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            SELECT saga_id::uuid, at::timestamptz, what, actor, step, detail
+            FROM unnest(:sagas, :times, :whats, :actors, :steps, :details)
+                AS entry (saga_id, at, what, actor, step, detail)\
+            """)
+                .param("sagas", column(lines, line -> line.sagaId().toString()))
+                .param("times", column(lines, line -> line.entry().at().toString()))
+                .param("whats", column(lines, line -> line.entry().what().name()))
+                .param("actors", column(lines, line -> line.entry().actor()))
+                .param("steps", column(lines, line -> line.entry().step()))
+                .param(
+                        "details",
+                        column(lines, line -> Columns.text(line.entry().detail())))
+                .update();
+    }
+
+    private static String[] column(List<Line> lines, Function<Line, String> value) {
+        return lines.stream().map(value).toArray(String[]::new);
+    }
+
+    private final class Changed implements TransactionSynchronization {
+        private final Set<UUID> sagaIds = new HashSet<>();
+
+        @Override
+        public void afterCompletion(int status) {
+            TransactionSynchronizationManager.unbindResourceIfPossible(SagaStore.this);
+        }
+    }
+}

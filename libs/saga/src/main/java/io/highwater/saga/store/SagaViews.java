@@ -1,0 +1,198 @@
+package io.highwater.saga.store;
+
+import io.highwater.outbox.UuidV7;
+import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.TimelineEntry;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Reads sagas, for applications and operators. Takes no locks. Inside a listener, it does not see what the current
+/// batch has changed.
+///
+/// Thread-safety: any thread.
+public final class SagaViews {
+    private static final String NOT_ENDED = "status NOT IN ('COMPLETED', 'REJECTED')";
+
+    private final JdbcClient jdbc;
+
+    public SagaViews(DataSource database) {
+        this.jdbc = JdbcClient.create(database);
+    }
+
+    /// Which sagas to find; whatever is empty does not restrict.
+    ///
+    /// @param step          only sagas that wait for this step
+    /// @param startedBefore only sagas that started before then
+    /// @param after         the last saga of the page before
+    public record Filter(
+            Set<SagaStatus> states,
+            Optional<String> businessKey,
+            Optional<String> traceId,
+            Optional<String> step,
+            Optional<Instant> startedBefore,
+            Optional<UUID> after,
+            int limit) {
+        public Filter {
+            states = Set.copyOf(states);
+        }
+    }
+
+    /// One saga in a list.
+    ///
+    /// @param step the step whose reply is awaited, the most urgent of several; empty when the saga has ended
+    public record Summary(
+            UUID sagaId,
+            String type,
+            int version,
+            String businessKey,
+            SagaStatus status,
+            String step,
+            String reason,
+            Instant startedAt,
+            Instant updatedAt) {}
+
+    /// The sagas in one state.
+    ///
+    /// @param oldest when the first of them started
+    public record Load(long count, Instant oldest) {}
+
+    /// Sagas that have not ended, and that started under the same definition.
+    ///
+    /// @param oldest the first of them
+    public record Cohort(long count, StoredSaga oldest) {}
+
+    public Optional<StoredSaga> get(UUID sagaId) {
+        return jdbc.sql(Columns.SELECT_SAGA + "WHERE saga_id = :id")
+                .param("id", sagaId)
+                .query(Columns::saga)
+                .optional();
+    }
+
+    public Optional<StoredSaga> get(String type, String businessKey) {
+        return jdbc.sql(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
+                .param("type", type)
+                .param("key", businessKey)
+                .query(Columns::saga)
+                .optional();
+    }
+
+    /// Oldest first.
+    public List<TimelineEntry> timeline(UUID sagaId) {
+        return jdbc.sql("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
+                .param("id", sagaId)
+                .query((row, _) -> new TimelineEntry(
+                        Columns.instant(row, "at"),
+                        TimelineEntry.What.valueOf(row.getString("what")),
+                        row.getString("actor"),
+                        row.getString("step"),
+                        row.getString("detail")))
+                .list();
+    }
+
+    /// Youngest first.
+    public List<Summary> find(Filter filter) {
+        var conditions = new Conditions();
+        if (!filter.states().isEmpty()) {
+            // No parameter: a plan for any state could not use the small indexes of what is not completed.
+            conditions.add(filter.states().stream()
+                    .sorted()
+                    .map("'%s'"::formatted)
+                    .collect(Collectors.joining(", ", "status IN (", ")")));
+        }
+        filter.businessKey().ifPresent(key -> conditions.add("business_key = :key", "key", key));
+        filter.traceId().ifPresent(id -> conditions.add("substr(traceparent, 4, 32) = :trace", "trace", id));
+        filter.step().ifPresent(step -> {
+            conditions.add(
+                    "(step = :step OR state -> 'alongside' @> jsonb_build_array(jsonb_build_object('step', :step)))",
+                    "step",
+                    step);
+            if (!step.isEmpty()) {
+                // Sagas that have ended await no step.
+                conditions.add(NOT_ENDED);
+            }
+        });
+        filter.startedBefore().ifPresent(time -> {
+            conditions.add("started_at < :before", "before", Columns.time(time));
+            // An id is made just before its saga starts. So the search can begin there, not at the youngest saga.
+            conditions.add("saga_id < :nextId", "nextId", UuidV7.firstAt(time.plusMillis(1)));
+        });
+        filter.after().ifPresent(id -> conditions.add("saga_id < :after", "after", id));
+        return jdbc.sql("""
+            SELECT saga_id, type, version, business_key, status, step, reason, started_at, updated_at
+            FROM saga_instance%s ORDER BY saga_id DESC LIMIT :limit\
+            """.formatted(conditions.where()))
+                .params(conditions.parameters)
+                .param("limit", filter.limit())
+                .query(SagaViews::summary)
+                .list();
+    }
+
+    /// The sagas that have not ended, by state.
+    public Map<SagaStatus, Load> load() {
+        var load = new EnumMap<SagaStatus, Load>(SagaStatus.class);
+        jdbc.sql("SELECT status, count(*), min(started_at) FROM saga_instance WHERE %s GROUP BY status"
+                        .formatted(NOT_ENDED))
+                .query(row -> {
+                    load.put(
+                            SagaStatus.valueOf(row.getString("status")),
+                            new Load(row.getLong("count"), Columns.instant(row, "min")));
+                });
+        return load;
+    }
+
+    /// The sagas that have not ended, by type, version and steps.
+    public List<Cohort> cohorts() {
+        return jdbc.sql("""
+            SELECT saga_instance.*, count FROM saga_instance JOIN (
+                SELECT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance WHERE %s
+                GROUP BY type, version, outline, jsonb_path_query_array(state, '$.steps[*].name')
+            ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
+            """.formatted(NOT_ENDED))
+                .query((row, number) -> new Cohort(row.getLong("count"), Columns.saga(row, number)))
+                .list();
+    }
+
+    private static Summary summary(ResultSet row, int number) throws SQLException {
+        return new Summary(
+                row.getObject("saga_id", UUID.class),
+                row.getString("type"),
+                row.getInt("version"),
+                row.getString("business_key"),
+                SagaStatus.valueOf(row.getString("status")),
+                row.getString("step"),
+                row.getString("reason"),
+                Columns.instant(row, "started_at"),
+                Columns.instant(row, "updated_at"));
+    }
+
+    /// The parts of a WHERE clause and their parameters.
+    private static final class Conditions {
+        private final List<String> clauses = new ArrayList<>();
+        private final Map<String, Object> parameters = new HashMap<>();
+
+        void add(String clause) {
+            clauses.add(clause);
+        }
+
+        void add(String clause, String name, Object value) {
+            add(clause);
+            parameters.put(name, value);
+        }
+
+        String where() {
+            return clauses.isEmpty() ? "" : " WHERE " + String.join(" AND ", clauses);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.highwater.saga.store;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.highwater.saga.engine.Failure;
+import io.highwater.saga.engine.Leg;
+import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.SagaState.StepState;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The column `state`. Stored sagas have this shape, so fields may only be added.
+///
+/// @param awaiting  the most urgent of the awaited commands; null when the saga has ended
+/// @param alongside the other awaited commands
+/// @param hold      `NONE`, `SUSPENDED` or `NEEDS_OPERATOR`
+/// @param wakeAt    the earliest time at which a command is due
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record StateJson(
+        List<StepState> steps,
+        @Nullable Awaited awaiting,
+        @Nullable List<Awaited> alongside,
+        String hold,
+        Failure failure,
+        Instant startedAt,
+        Instant expiresAt,
+        @Nullable Instant wakeAt) {
+    /// Not the application's, whose settings may change.
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// @param dueAt counts only where several are awaited; a single one is due at `wakeAt`
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Awaited(
+            Leg leg, String step, int attempt, @Nullable Instant dueAt) {
+        Awaiting dueAt(@Nullable Instant time) {
+            return new Awaiting(leg, step, attempt, time);
+        }
+    }
+
+    static String write(SagaState state) {
+        var awaited = state.awaitingByUrgency().stream()
+                .map(it -> new Awaited(it.leg(), it.step(), it.attempt(), it.dueAt()))
+                .toList();
+        var hold = switch (state.status()) {
+            case SUSPENDED, NEEDS_OPERATOR -> state.status().name();
+            case RUNNING, COMPENSATING, COMPLETED, REJECTED -> "NONE";
+        };
+        return JSON.writeValueAsString(new StateJson(
+                state.steps(),
+                awaited.isEmpty() ? null : awaited.getFirst(),
+                awaited.size() > 1 ? awaited.subList(1, awaited.size()) : null,
+                hold,
+                new Failure(
+                        Columns.text(state.failure().reason()),
+                        Columns.text(state.failure().detail())),
+                state.startedAt(),
+                state.expiresAt(),
+                state.wakeUp().orElse(null)));
+    }
+
+    static SagaState read(String column) {
+        return JSON.readValue(column, StateJson.class).toState();
+    }
+
+    private SagaState toState() {
+        var awaited = alongside == null
+                ? Stream.ofNullable(awaiting).map(it -> it.dueAt(wakeAt))
+                : Stream.concat(Stream.ofNullable(awaiting), alongside.stream()).map(it -> it.dueAt(it.dueAt()));
+        return new SagaState(steps, awaited.toList(), hold.equals("SUSPENDED"), failure, startedAt, expiresAt);
+    }
+}

@@ -1,0 +1,5 @@
+/// Sagas and their timelines in PostgreSQL, by JDBC in the caller's transaction.
+@NullMarked
+package io.highwater.saga.store;
+
+import org.jspecify.annotations.NullMarked;

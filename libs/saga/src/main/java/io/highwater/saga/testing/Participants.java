@@ -1,0 +1,27 @@
+package io.highwater.saga.testing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The replies that a test has given.
+final class Participants {
+    private final List<Reply> replies = new ArrayList<>();
+
+    private record Reply(Class<?> commandType, Function<Object, Object> build) {}
+
+    <C> void add(Class<C> commandType, Function<C, Object> reply) {
+        replies.add(new Reply(commandType, command -> reply.apply(commandType.cast(command))));
+    }
+
+    /// @throws IllegalStateException when the test has given none of this type
+    Object replyTo(Object command, Class<?> replyType) {
+        return replies.stream()
+                .filter(reply -> reply.commandType().isInstance(command))
+                .map(reply -> reply.build().apply(command))
+                .filter(replyType::isInstance)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the test lacks replies(%s.class, command -> new %s(…))"
+                        .formatted(command.getClass().getSimpleName(), replyType.getSimpleName())));
+    }
+}

@@ -1,0 +1,171 @@
+package io.highwater.saga.web;
+
+import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.Decision;
+import io.highwater.saga.engine.Operation;
+import io.highwater.saga.engine.Operation.Action;
+import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.Step;
+import io.highwater.saga.engine.StepKind;
+import io.highwater.saga.store.SagaViews;
+import io.highwater.saga.store.SagaViews.Filter;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.web.bind.MethodArgumentNotValidException;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
+
+/// Looking at sagas, and acting on them. Each action needs a reason and ends up in the saga's timeline; it is answered
+/// with the saga as it is then.
+///
+/// The exception handlers are this controller's own. What Spring cannot read at all is left to the application's.
+@RestController
+@RequestMapping("${highwater.saga.endpoints.path:/sagas}")
+class SagaController {
+    private static final int MAX_LIMIT = 500;
+    private static final String BAD_LIMIT = "must be between 1 and " + MAX_LIMIT;
+
+    /// A hundred years: far older than any saga, and still a time the database knows.
+    private static final Duration OLDEST = Duration.ofDays(36_500);
+
+    private final Sagas sagas;
+    private final SagaViews views;
+    private final String businessKeyName;
+    private final Clock clock;
+
+    SagaController(Sagas sagas, SagaViews views, String businessKeyName, Clock clock) {
+        this.sagas = sagas;
+        this.views = views;
+        this.businessKeyName = businessKeyName;
+        this.clock = clock;
+    }
+
+    /// @param state     one or more states; all when absent
+    /// @param olderThan only sagas that started at least so long ago, `PT5M` or `5m`
+    @GetMapping
+    SagaPage find(
+            @RequestParam(defaultValue = "") Set<SagaStatus> state,
+            @RequestParam(name = "${highwater.saga.business-key-name:businessKey}", required = false)
+                    @Size(max = Text.SHORT, message = Text.TOO_LONG)
+                    @Text
+                    @Nullable
+                    String businessKey,
+            @RequestParam(required = false) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
+                    String traceId,
+            @RequestParam(required = false) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
+                    String step,
+            @RequestParam Optional<Duration> olderThan,
+            @RequestParam Optional<UUID> cursor,
+            @RequestParam(defaultValue = "50")
+                    @Min(value = 1, message = BAD_LIMIT)
+                    @Max(value = MAX_LIMIT, message = BAD_LIMIT)
+                    int limit) {
+        // Spring reads a blank as the absence of a state.
+        if (state.stream().anyMatch(Objects::isNull)) {
+            throw new Refusal(
+                    HttpStatus.BAD_REQUEST, "state", "must be some of " + Arrays.toString(SagaStatus.values()), null);
+        }
+        var filter = new Filter(
+                state,
+                Optional.ofNullable(businessKey),
+                Optional.ofNullable(traceId),
+                Optional.ofNullable(step),
+                olderThan.map(this::ago),
+                cursor,
+                limit + 1);
+        return SagaPage.of(views.find(filter), limit, businessKeyName);
+    }
+
+    @GetMapping("/{sagaId}")
+    SagaResource get(@PathVariable UUID sagaId) {
+        var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
+        var definition = sagas.definitionOf(saga);
+        Function<String, Optional<StepKind>> kinds =
+                name -> definition.flatMap(it -> it.step(name).map(Step::kind));
+        return SagaResource.of(saga, kinds, views.timeline(sagaId), businessKeyName);
+    }
+
+    @PostMapping("/{sagaId}/retry")
+    SagaResource retry(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
+        return operate(sagaId, request.operation(Action.RETRY));
+    }
+
+    @PostMapping("/{sagaId}/compensate")
+    SagaResource compensate(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
+        return operate(sagaId, request.operation(Action.COMPENSATE));
+    }
+
+    /// Goes on without the awaited reply.
+    @PostMapping("/{sagaId}/skip-step")
+    SagaResource skipStep(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
+        return operate(sagaId, request.operation(Action.SKIP_STEP));
+    }
+
+    @PostMapping("/{sagaId}/suspend")
+    SagaResource suspend(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
+        return operate(sagaId, request.operation(Action.SUSPEND));
+    }
+
+    @PostMapping("/{sagaId}/resume")
+    SagaResource resume(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
+        return operate(sagaId, request.operation(Action.RESUME));
+    }
+
+    @ExceptionHandler
+    ProblemDetail refused(Refusal refusal) {
+        return refusal.problem();
+    }
+
+    @ExceptionHandler
+    ProblemDetail invalidBody(MethodArgumentNotValidException e) {
+        return Refusal.of(e, SagaOperationRequest.FIELDS).problem();
+    }
+
+    @ExceptionHandler
+    ProblemDetail invalidParameter(HandlerMethodValidationException e) {
+        return Refusal.of(e, name -> name.equals("businessKey") ? businessKeyName : name)
+                .problem();
+    }
+
+    private SagaResource operate(UUID sagaId, Operation operation) {
+        var decision = sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId));
+        var saga = get(sagaId);
+        if (decision instanceof Decision.Refused(String why)) {
+            throw new Refusal(HttpStatus.CONFLICT, "state", "is %s: %s".formatted(saga.state(), why), saga.state());
+        }
+        return saga;
+    }
+
+    private Instant ago(Duration age) {
+        if (age.isNegative() || age.compareTo(OLDEST) > 0) {
+            throw new Refusal(
+                    HttpStatus.BAD_REQUEST, "olderThan", "must be from 0s to %sd".formatted(OLDEST.toDays()), age);
+        }
+        return clock.instant().minus(age);
+    }
+
+    private static Refusal unknown(UUID sagaId) {
+        return new Refusal(HttpStatus.NOT_FOUND, "sagaId", "names no saga", sagaId);
+    }
+}

@@ -1,0 +1,87 @@
+package io.highwater.saga.web;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.StepKind;
+import io.highwater.saga.engine.StepStatus;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.store.StoredSaga;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// One saga with its steps and its timeline.
+///
+/// @param businessKey one field, under the name that the application has chosen
+/// @param wakeAt      when it acts by itself; absent while it only waits for others
+/// @param traceId     trace in which it started; empty when it was not traced
+/// @param awaiting    the command whose reply is awaited, the most urgent of several; absent when the saga has ended
+/// @param alongside   the other awaited commands, where steps run side by side
+record SagaResource(
+        UUID sagaId,
+        String type,
+        int version,
+        @JsonAnyGetter Map<String, String> businessKey,
+        SagaStatus state,
+        String reason,
+        String detail,
+        Instant startedAt,
+        Instant updatedAt,
+        Instant expiresAt,
+        @Nullable Instant wakeAt,
+        String traceId,
+        @Nullable AwaitingResource awaiting,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AwaitingResource> alongside,
+        List<StepResource> steps,
+        List<TimelineEntry> timeline) {
+    /// An awaited command, and how often it was sent.
+    record AwaitingResource(String step, String leg, int attempt) {}
+
+    /// One step's kind and progress.
+    ///
+    /// @param kind absent when the saga's version is no longer defined
+    record StepResource(String name, @Nullable StepKind kind, StepStatus state) {}
+
+    static SagaResource of(
+            StoredSaga saga,
+            Function<String, Optional<StepKind>> kinds,
+            List<TimelineEntry> timeline,
+            String businessKeyName) {
+        var state = saga.state();
+        var awaited = state.awaitingByUrgency().stream()
+                .map(it -> new AwaitingResource(it.step(), it.leg().name(), it.attempt()))
+                .toList();
+        var steps = state.steps().stream()
+                .map(step ->
+                        new StepResource(step.name(), kinds.apply(step.name()).orElse(null), step.status()))
+                .toList();
+        return new SagaResource(
+                saga.id(),
+                saga.type(),
+                saga.version(),
+                Map.of(businessKeyName, saga.businessKey()),
+                state.status(),
+                state.failure().reason(),
+                state.failure().detail(),
+                state.startedAt(),
+                saga.updatedAt(),
+                state.expiresAt(),
+                state.wakeUp().orElse(null),
+                traceId(saga.traceparent()),
+                awaited.isEmpty() ? null : awaited.getFirst(),
+                awaited.stream().skip(1).toList(),
+                steps,
+                timeline);
+    }
+
+    /// The second part of `00-<trace id>-<span id>-<flags>`.
+    private static String traceId(String traceparent) {
+        var parts = traceparent.split("-", -1);
+        return parts.length == 4 ? parts[1] : "";
+    }
+}

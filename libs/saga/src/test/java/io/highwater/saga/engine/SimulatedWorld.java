@@ -1,0 +1,263 @@
+package io.highwater.saga.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.saga.engine.Decision.Command;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.SimulatedParticipants.Effect;
+import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.engine.TripSaga.TripCommand;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/// One saga, its participants and a network that loses, repeats, delays and reorders messages as a [Chooser] wants it,
+/// up to a number of faults. Checks the rules at each command and at the end.
+final class SimulatedWorld {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final int MAX_EVENTS = 10_000;
+
+    private sealed interface Message {
+        record ToParticipant(Command command) implements Message {}
+
+        record ToSaga(SagaEvent.Replied reply) implements Message {}
+    }
+
+    private final SagaDefinition<Trip> definition;
+    private final SagaMachine<Trip> machine;
+    private final Saga<Trip> saga = TripSaga.saga();
+    private final Chooser chooser;
+    private final SimulatedParticipants participants;
+    private final List<Message> network = new ArrayList<>();
+    private final Map<UUID, Command> sent = new HashMap<>();
+    private Instant now = START;
+    private SagaState state;
+    private int faultsLeft;
+    private boolean operatorsActed;
+    private boolean messagesWereLost;
+    private boolean wasCancelled;
+    private boolean compensates;
+
+    SimulatedWorld(SagaDefinition<Trip> definition, Chooser chooser, int faults) {
+        this.definition = definition;
+        this.machine = new SagaMachine<>(definition);
+        this.chooser = chooser;
+        this.participants = new SimulatedParticipants(chooser);
+        this.faultsLeft = faults;
+        var started = machine.start(saga, now);
+        state = started.state();
+        started.commands().forEach(this::send);
+    }
+
+    /// Runs until nothing is under way and nothing is due; with `operators`, they meddle as well.
+    void run(boolean operators) {
+        for (int events = 0; !network.isEmpty() || state.wakeUp().isPresent(); events++) {
+            check(events < MAX_EVENTS, "it becomes quiet");
+            if (operators && chooser.choose(12) == 1) {
+                meddle();
+            }
+            step();
+        }
+        checkTheEnd();
+    }
+
+    /// The network is healed, and operators do their duty: every saga must come to a clean end.
+    void heal() {
+        faultsLeft = 0;
+        if (state.status() == SagaStatus.SUSPENDED) {
+            operate(Operation.Action.RESUME, "");
+        } else if (state.status() == SagaStatus.NEEDS_OPERATOR) {
+            operate(Operation.Action.RETRY, "");
+        }
+        run(false);
+        assertThat(state.status()).matches(SagaStatus::isFinal, "final");
+    }
+
+    SagaStatus status() {
+        return state.status();
+    }
+
+    private void step() {
+        if (network.isEmpty()) {
+            wakeUp();
+            return;
+        }
+        int options = faultsLeft > 0 ? 6 : 1;
+        int choice = chooser.choose(options);
+        if (choice > 0) {
+            faultsLeft--;
+        }
+        switch (choice) {
+            case 0 -> deliver(network.removeFirst());
+            case 1 -> {
+                network.removeFirst();
+                messagesWereLost = true;
+            }
+            case 2 -> deliver(network.getFirst());
+            case 3 -> deliver(network.removeLast());
+            case 4 -> cancel();
+            default -> wakeUp();
+        }
+    }
+
+    private void wakeUp() {
+        state.wakeUp().ifPresent(time -> {
+            now = time.isAfter(now) ? time : now;
+            apply(machine.on(saga, state, new SagaEvent.DeadlinePassed(), now));
+        });
+    }
+
+    /// The service that started the saga wants it to compensate.
+    private void cancel() {
+        var moved = machine.on(saga, state, new SagaEvent.CancelRequested("changed my mind"), now);
+        wasCancelled |= moved.timeline().stream().anyMatch(entry -> entry.what() == TimelineEntry.What.CANCEL_ACCEPTED);
+        apply(moved);
+    }
+
+    private void deliver(Message message) {
+        now = now.plusMillis(1);
+        switch (message) {
+            case Message.ToParticipant(Command command) -> {
+                var reply = participants.handle((TripCommand) command.message());
+                network.add(new Message.ToSaga(new SagaEvent.Replied(reply, command.id())));
+            }
+            case Message.ToSaga(SagaEvent.Replied reply) -> apply(machine.on(saga, state, reply, now));
+        }
+    }
+
+    /// With all that is awaited, or with one step. A step is skipped as it should be: after doing it by hand.
+    private void meddle() {
+        var action = Operation.Action.values()[chooser.choose(Operation.Action.values().length)];
+        int which = chooser.choose(state.awaiting().size() + 1);
+        if (which == 0) {
+            if (action != Operation.Action.SKIP_STEP) {
+                operate(action, "");
+            }
+            return;
+        }
+        var awaited = state.awaiting().get(which - 1);
+        if (action != Operation.Action.SKIP_STEP || doneByHand(awaited)) {
+            operate(action, awaited.step());
+        }
+    }
+
+    /// Whether it has succeeded. Not for a held action: the operator would have to compensate that by hand, too.
+    private boolean doneByHand(SagaState.Awaiting awaited) {
+        var command = sent.get(CommandIds.of(saga.id(), awaited.leg(), awaited.step()));
+        return command != null && !(participants.handle((TripCommand) command.message()) instanceof TripSaga.Sorry);
+    }
+
+    private void operate(Operation.Action action, String step) {
+        operatorsActed = true;
+        if (machine.operate(saga, state, new Operation(action, step, "olga", "chaos"), now) instanceof Moved moved) {
+            apply(moved);
+        }
+    }
+
+    private void apply(Moved moved) {
+        state = moved.state();
+        moved.commands().forEach(this::send);
+        var hasTimer = state.wakeUp().isPresent();
+        switch (state.status()) {
+            case RUNNING, COMPENSATING -> check(hasTimer, "a moving saga has a timer");
+            case SUSPENDED, COMPLETED, REJECTED -> check(!hasTimer, "a resting saga has no timer");
+            case NEEDS_OPERATOR -> check(!hasTimer || state.awaiting().size() > 1, "only the steps beside are asked");
+        }
+    }
+
+    private void send(Command command) {
+        var before = sent.get(command.id());
+        if (before == null) {
+            checkTheOrder(command);
+            sent.put(command.id(), command);
+        }
+        check(before == null || before.equals(command), "same id, same command");
+        check(command.leg() != Leg.ACTION || !compensates, "no action after a compensation");
+        compensates = command.leg() != Leg.ACTION;
+        network.add(new Message.ToParticipant(command));
+    }
+
+    private void checkTheOrder(Command command) {
+        var stages = definition.stages();
+        int stage = command.leg() == Leg.REJECTION ? -1 : stages.indexOf(definition.stageOf(command.step()));
+        if (command.leg() == Leg.ACTION) {
+            check(all(stages.subList(0, stage), step -> participants.is(step, Effect.DONE)), "earlier stages are done");
+            return;
+        }
+        check(command.leg() == Leg.REJECTION || wasSent(Leg.ACTION, command.step()), "a compensation needs its action");
+        check(
+                !wasSent(Leg.ACTION, "pay") || participants.is("pay", Effect.REFUSED),
+                "no compensation once the pivot was sent, unless it was refused");
+        check(all(stages.subList(stage + 1, stages.size()), step -> !leftByTheSaga(step)), "in reverse order");
+    }
+
+    private boolean leftByTheSaga(String step) {
+        return wasSent(Leg.ACTION, step)
+                && !participants.is(step, Effect.REFUSED)
+                && !participants.is(step, Effect.UNDONE);
+    }
+
+    private boolean wasSent(Leg leg, String step) {
+        for (var command : sent.values()) {
+            if (command.leg() == leg && command.step().equals(step)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean all(List<Stage<Trip>> stages, Predicate<String> rule) {
+        for (var stage : stages) {
+            for (var step : stage.steps()) {
+                if (!rule.test(step.name())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /// Runs millions of times, for which AssertJ is too slow.
+    private void check(boolean holds, String rule) {
+        if (!holds) {
+            throw new AssertionError("broken: %s; at %s".formatted(rule, state));
+        }
+    }
+
+    private void checkTheEnd() {
+        switch (state.status()) {
+            case COMPLETED -> {
+                check(!wasCancelled, "an accepted cancellation holds");
+                check(all(definition.stages(), step -> participants.is(step, Effect.DONE)), "every step is done");
+                check(!compensates, "a completed saga is not called off");
+            }
+            case REJECTED -> {
+                check(all(definition.stages(), step -> !participants.is(step, Effect.DONE)), "no step is left done");
+                check(participants.is("call off", Effect.DONE), "a rejected saga is called off");
+            }
+            case NEEDS_OPERATOR ->
+                assertThat(messagesWereLost || operatorsActed)
+                        .as("operators are called only when replies are missing")
+                        .isTrue();
+            case SUSPENDED -> assertThat(operatorsActed).isTrue();
+            case RUNNING, COMPENSATING -> throw new AssertionError("quiet, but " + state);
+        }
+        if (!operatorsActed) {
+            assertThat(Duration.between(START, now)).isLessThan(longest());
+        }
+    }
+
+    /// Up to the deadline forward; then at most the pivot and the ticket, or the pivot and three stages of
+    /// compensation. A message takes a millisecond here.
+    private Duration longest() {
+        var timing = definition.timing();
+        return timing.deadline()
+                .plus(timing.mustSucceed().total().multipliedBy(4))
+                .plusSeconds(10);
+    }
+}

@@ -1,5 +1,0 @@
-/// Sagas in PostgreSQL.
-@NullMarked
-package io.highwater.saga.running.persistence;
-
-import org.jspecify.annotations.NullMarked;

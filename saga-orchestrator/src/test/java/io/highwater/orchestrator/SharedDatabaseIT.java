@@ -1,0 +1,165 @@
+package io.highwater.orchestrator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.contracts.inventory.StockReserved;
+import io.highwater.contracts.payments.PaymentAuthorized;
+import io.highwater.testing.sql.Statements;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Crashes, restarts and two instances: what is in the database is all that counts.
+class SharedDatabaseIT {
+    private static final TestClock CLOCK = new TestClock();
+    private static SagaService first;
+    private static SagaService second;
+
+    private final UUID order = UUID.randomUUID();
+
+    @BeforeAll
+    static void start() {
+        first = SagaService.start(CLOCK);
+        second = SagaService.start(CLOCK);
+    }
+
+    @AfterAll
+    static void stop() {
+        first.close();
+        second.close();
+    }
+
+    @Test
+    void anotherInstanceGoesOnAfterACrash() throws Exception {
+        UUID saga;
+        String reply;
+        String cause;
+        try (var crashed = SagaService.start(CLOCK)) {
+            saga = crashed.place(order);
+            cause = crashed.sent(order).getLast().id().toString();
+            reply = crashed.reply(order, new StockReserved(saga, order));
+        }
+
+        // The offset was not committed yet, so the reply comes once more.
+        second.receive("saga_replies", new StockReserved(saga, order), reply, cause);
+        CLOCK.advance(Duration.ofSeconds(10));
+        second.scan();
+        second.reply(order, new PaymentAuthorized(saga, order, 1999));
+
+        assertThat(second.sentTypes(order))
+                .containsExactly("ReserveStock.v1", "AuthorizePayment.v1", "AuthorizePayment.v1", "CapturePayment.v1");
+    }
+
+    @Test
+    void whatFailsBeforeTheCommitLeavesNoTraceAndIsDoneOnTheNextDelivery() {
+        var saga = first.place(order);
+        var cause = first.sent(order).getLast().id().toString();
+        var jdbc = first.bean(JdbcClient.class);
+
+        // Commands are written last.
+        jdbc.sql("ALTER TABLE outbox_event RENAME TO hidden").update();
+        try {
+            assertThatThrownBy(() ->
+                            first.receive("saga_replies", new StockReserved(saga, order), "reply-" + order, cause))
+                    .hasStackTraceContaining("outbox_event");
+        } finally {
+            jdbc.sql("ALTER TABLE hidden RENAME TO outbox_event").update();
+        }
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1");
+
+        first.receive("saga_replies", new StockReserved(saga, order), "reply-" + order, cause);
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
+    }
+
+    @Test
+    void aBatchOfRepliesReadsEachSagaAndWritesEachTableOnce() {
+        var replies = Stream.generate(UUID::randomUUID)
+                .limit(3)
+                .map(it -> new StockReserved(first.place(it), it))
+                .toArray();
+
+        assertThat(Statements.of(() -> first.receiveTogether("saga_replies", replies)))
+                .hasSize(3 + 4); // inbox, sagas, timeline, outbox
+    }
+
+    @Test
+    void twoInstancesShareTheDueSagas() {
+        var orders = Stream.generate(UUID::randomUUID).limit(200).toList();
+        orders.forEach(first::place);
+        CLOCK.advance(Duration.ofSeconds(10));
+
+        CompletableFuture.allOf(
+                        CompletableFuture.runAsync(first::scan),
+                        CompletableFuture.runAsync(second::scan),
+                        CompletableFuture.runAsync(first::scan),
+                        CompletableFuture.runAsync(second::scan))
+                .join();
+
+        assertThat(sentForEach(orders)).hasSize(200).containsOnly("ReserveStock.v1 ReserveStock.v1");
+    }
+
+    @Test
+    void theSameReplyAtTwoInstancesAtOnceCountsOnce() {
+        var saga = first.place(order);
+        var cause = first.sent(order).getLast().id().toString();
+
+        CompletableFuture.allOf(Stream.of(first, second, first, second)
+                        .map(it -> CompletableFuture.runAsync(() ->
+                                it.receive("saga_replies", new StockReserved(saga, order), "reply-" + order, cause)))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
+    }
+
+    @Test
+    void aSagaThatAlwaysFailsKeepsNobodyWaiting() {
+        var broken = first.place(order);
+        first.bean(JdbcClient.class)
+                .sql("UPDATE saga_instance SET data = '[]', wake_at = wake_at - interval '1 second' WHERE"
+                        + " saga_id = :id")
+                .param("id", broken)
+                .update();
+        var healthy = UUID.randomUUID();
+        first.place(healthy);
+        CLOCK.advance(Duration.ofSeconds(10));
+
+        first.scan();
+        first.scan();
+
+        assertThat(first.sentTypes(order)).hasSize(1);
+        assertThat(first.sentTypes(healthy)).hasSize(2);
+        assertThat(failedTurns(broken)).isEqualTo(1);
+
+        CLOCK.advance(Duration.ofSeconds(1));
+        first.scan();
+        assertThat(failedTurns(broken)).isEqualTo(2);
+    }
+
+    /// For each order the types of its commands.
+    private static List<String> sentForEach(List<UUID> orders) {
+        return first.bean(JdbcClient.class)
+                .sql("""
+                    SELECT string_agg(type, ' ' ORDER BY created_at) FROM outbox_event
+                    WHERE subject = ANY (:orders) GROUP BY subject\
+                    """)
+                .param("orders", orders.stream().map(UUID::toString).toArray(String[]::new))
+                .query(String.class)
+                .list();
+    }
+
+    private static int failedTurns(UUID saga) {
+        return first.bean(JdbcClient.class)
+                .sql("SELECT failed_turns FROM saga_instance WHERE saga_id = :id")
+                .param("id", saga)
+                .query(Integer.class)
+                .single();
+    }
+}
