@@ -11,9 +11,10 @@
   <artifactId>libs</artifactId>
   <packaging>pom</packaging>
   <name>Highwater :: Libraries</name>
-  <description>What the services share</description>
+  <description>Libraries for the services of the shop, and for your own</description>
 
   <modules>
+    <module>bom</module>
     <module>event-contracts</module>
     <module>files</module>
     <module>kafka-access</module>
@@ -29,4 +30,43 @@
     <module>testing/highwater-testcontainers</module>
     <module>testing/platform-testing</module>
   </modules>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
+  <!-- A library is published with sources, Javadoc and a POM that needs no parent. -->
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <!-- It would run before the three above. -->
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
