@@ -70,7 +70,11 @@ record Account(String process, String role, List<String> reads, List<String> dec
         declares.forEach(topic -> acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.DESCRIBE)));
         for (String topic : reads) {
             acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.READ));
-            acls.addAll(onTopic(topic + DeadLetterTopics.SUFFIX, AclOperation.CREATE, AclOperation.WRITE));
+            acls.addAll(onTopic(
+                    topic + DeadLetterTopics.SUFFIX,
+                    AclOperation.CREATE,
+                    AclOperation.WRITE,
+                    AclOperation.DESCRIBE_CONFIGS));
             acls.add(allow(new ResourcePattern(ResourceType.GROUP, process, PatternType.LITERAL), AclOperation.READ));
         }
         if (PREFIXES.containsKey(process)) {

@@ -26,6 +26,9 @@ final class KafkaClients implements AutoCloseable {
             ByteArrayDeserializer.class,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
+            // A topic that a consumer has asked into being has the broker's defaults, not its owner's settings.
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+            false,
             // The relay writes in transactions.
             ConsumerConfig.ISOLATION_LEVEL_CONFIG,
             "read_committed");

@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume;
 
+import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -12,13 +13,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param correlationLogKey    Key of the correlation id in the MDC.
 /// @param createDeclaredTopics Whether all NewTopic beans are created as soon as a broker answers, not only the topics
 ///                             that the listeners read.
+/// @param keepDeadLetters      Whether existing dead letter topics get an unlimited retention, as new ones do.
+/// @param topicCheckInterval   How often topics that were deleted are looked for, and created again.
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("4") int attempts,
         @DefaultValue("1") int concurrency,
         @DefaultValue List<String> logFields,
         @DefaultValue("correlationId") String correlationLogKey,
-        @DefaultValue("false") boolean createDeclaredTopics) {
+        @DefaultValue("false") boolean createDeclaredTopics,
+        @DefaultValue("false") boolean keepDeadLetters,
+        @DefaultValue("20s") Duration topicCheckInterval) {
     ListenerSettings {
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");

@@ -3,17 +3,23 @@ package io.highwater.outbox.consume;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
-/// The running listeners, watched: one that stopped by itself (an `Error` in a handler ends its thread for good) is
-/// started again, each time after a longer wait, and reported as stopped meanwhile.
+/// The listeners, watched. One may be unable to start (the client refuses a setting), or stop by itself (an `Error` in
+/// a handler ends its thread for good). It is reported, and started again, each time after a longer wait.
 ///
 /// Thread-safety: [#startStopped] by one thread; [#stopped] by any.
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
@@ -29,13 +35,16 @@ final class Listeners {
     /// @param restart ends what is left of it and starts it anew
     record Listener(String name, BooleanSupplier healthy, Runnable restart) {}
 
-    /// Names of those that stopped by themselves.
-    List<String> stopped() {
-        return watched.stream()
-                .map(each -> each.listener)
-                .filter(listener -> !listener.healthy().getAsBoolean())
-                .map(Listener::name)
-                .toList();
+    /// Starts each for the first time.
+    void start() {
+        watched.forEach(Watched::start);
+    }
+
+    /// Those that should run and do not, by name, each with the reason.
+    Map<String, String> stopped() {
+        var reasons = new LinkedHashMap<String, String>();
+        watched.forEach(each -> each.fault().ifPresent(reason -> reasons.put(each.listener.name(), reason)));
+        return reasons;
     }
 
     /// Starts those again whose wait is over.
@@ -50,12 +59,20 @@ final class Listeners {
         private Duration wait = Duration.ZERO;
         private Instant notBefore = Instant.MIN;
 
+        /// A container whose start has thrown calls itself running.
+        private volatile @Nullable String failedStart;
+
         Watched(Listener listener) {
             this.listener = listener;
         }
 
+        Optional<String> fault() {
+            return Optional.ofNullable(failedStart)
+                    .or(() -> listener.healthy().getAsBoolean() ? Optional.empty() : Optional.of("stopped by itself"));
+        }
+
         void look(Instant now) {
-            if (listener.healthy().getAsBoolean()) {
+            if (fault().isEmpty()) {
                 // Long enough for what stopped it to happen again.
                 if (!wait.isZero() && now.isAfter(notBefore.plus(LONGEST_WAIT))) {
                     wait = Duration.ZERO;
@@ -63,19 +80,22 @@ final class Listeners {
             } else if (!now.isBefore(notBefore)) {
                 wait = next(wait);
                 notBefore = now.plus(wait);
-                restart();
+                LOG.atError()
+                        .addKeyValue("group", listener.name())
+                        .addKeyValue("nextTryMs", wait.toMillis())
+                        .log("a listener does not run; starting it again");
+                start();
             }
         }
 
-        private void restart() {
-            LOG.atError()
-                    .addKeyValue("group", listener.name())
-                    .addKeyValue("nextTryMs", wait.toMillis())
-                    .log("a listener stopped by itself; starting it again");
+        void start() {
             try {
                 listener.restart().run();
+                failedStart = null;
             } catch (RuntimeException e) { // the watch goes on, and tries again
-                LOG.atError().addKeyValue("group", listener.name()).setCause(e).log("could not start a listener");
+                failedStart = "cannot start: "
+                        + NestedExceptionUtils.getMostSpecificCause(e).getMessage();
+                LOG.atError().addKeyValue("group", listener.name()).log("a listener {}", failedStart);
             }
         }
 

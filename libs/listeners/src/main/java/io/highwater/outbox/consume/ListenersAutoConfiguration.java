@@ -9,11 +9,11 @@ import io.highwater.outbox.outage.OutageLog;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.outbox.schema.SetupException;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Clock;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -159,20 +159,26 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<NewTopic> declared,
             TopicSettings topics,
             ListenerSettings settings,
+            ObjectProvider<MeterRegistry> registries,
             ObjectProvider<Clock> clock) {
+        var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
         var outages = new OutageLog("the broker at " + clients.cluster());
         Supplier<BrokerTopics> needed = () -> {
             var acls = Acls.of(factory.waitingForTopics());
-            var byName = new LinkedHashMap<String, NewTopic>();
-            declared.orderedStream()
-                    .filter(topic ->
-                            settings.createDeclaredTopics() || acls.usedTopics().contains(topic.name()))
-                    .forEach(topic -> byName.put(topic.name(), topic));
-            acls.usedTopics().forEach(topic -> byName.computeIfAbsent(topic, topics::topic));
-            return new BrokerTopics(
-                    clients.cluster(), BrokerTopics.impatient(clients.admin()), byName.values(), acls, outages);
+            var all = NeededTopics.of(acls, declared.orderedStream(), topics, settings);
+            return new BrokerTopics(clients.cluster(), clients.admin(), all, acls, outages, meters);
         };
-        return new Subscriptions(needed, factory::waitingForTopics, outages, clock.getIfUnique(Clock::systemUTC));
+        var subscriptions = new Subscriptions(
+                needed,
+                settings.topicCheckInterval(),
+                factory::waitingForTopics,
+                outages,
+                clock.getIfUnique(Clock::systemUTC));
+        Gauge.builder(
+                        "highwater.consumer.stopped",
+                        () -> subscriptions.stopped().size())
+                .register(meters);
+        return subscriptions;
     }
 
     /// For applications with Actuator.
@@ -180,8 +186,8 @@ public final class ListenersAutoConfiguration {
     @ConditionalOnClass(HealthIndicator.class)
     static final class HealthConfiguration {
         @Bean
-        ListenersHealth listenersHealthIndicator(Subscriptions subscriptions) {
-            return new ListenersHealth(subscriptions);
+        ListenersHealth listenersHealthIndicator(Subscriptions subscriptions, BatchHandler.Surroundings surroundings) {
+            return new ListenersHealth(subscriptions, List.of(subscriptions.outages(), surroundings.outages()));
         }
     }
 }

@@ -1,21 +1,31 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.outbox.outage.OutageLog;
+import java.util.List;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 
-/// Down while a listener has stopped by itself: the service answers, but hears nothing. Not part of readiness.
-final class ListenersHealth implements HealthIndicator {
-    private final Subscriptions subscriptions;
-
-    ListenersHealth(Subscriptions subscriptions) {
-        this.subscriptions = subscriptions;
-    }
+/// Down while a listener does not run: the application answers, but hears nothing. `WAITING` while the broker or the
+/// database is down, which ends by itself and leaves the application's status as it is. Not part of readiness.
+///
+/// @param outages of what the listeners need
+record ListenersHealth(Subscriptions subscriptions, List<OutageLog> outages) implements HealthIndicator {
+    private static final Status WAITING = new Status("WAITING");
 
     @Override
     public Health health() {
-        var stopped = subscriptions.stopped();
-        return stopped.isEmpty()
+        var stopped = subscriptions.faults();
+        if (!stopped.isEmpty()) {
+            return Health.down()
+                    .withDetail("stopped", List.copyOf(stopped.keySet()))
+                    .withDetail("reasons", stopped)
+                    .build();
+        }
+        var awaited =
+                outages.stream().flatMap(outage -> outage.waitingFor().stream()).toList();
+        return awaited.isEmpty()
                 ? Health.up().build()
-                : Health.down().withDetail("stopped", stopped).build();
+                : Health.status(WAITING).withDetail("waitingFor", awaited).build();
     }
 }

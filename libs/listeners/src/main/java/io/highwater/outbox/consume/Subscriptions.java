@@ -23,6 +23,7 @@ public final class Subscriptions implements SmartLifecycle {
 
     private final Supplier<BrokerTopics> topics;
     private final Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers;
+    private final Duration topicCheckInterval;
     private final OutageLog outages;
     private final Clock clock;
     private volatile Listeners listeners;
@@ -35,10 +36,12 @@ public final class Subscriptions implements SmartLifecycle {
     /// @param outages    of the broker
     Subscriptions(
             Supplier<BrokerTopics> topics,
+            Duration topicCheckInterval,
             Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers,
             OutageLog outages,
             Clock clock) {
         this.topics = topics;
+        this.topicCheckInterval = topicCheckInterval;
         this.containers = containers;
         this.outages = outages;
         this.clock = clock;
@@ -55,9 +58,19 @@ public final class Subscriptions implements SmartLifecycle {
         container.start();
     }
 
-    /// Consumers whose listeners stopped by themselves and are not yet started again.
+    /// Groups whose listeners could not start, or stopped by themselves and are not yet started again.
     public List<String> stopped() {
+        return List.copyOf(faults().keySet());
+    }
+
+    /// The [#stopped] ones, each with the reason.
+    Map<String, String> faults() {
         return listeners.stopped();
+    }
+
+    /// Of the broker.
+    OutageLog outages() {
+        return outages;
     }
 
     /// When every listener had partitions for the first time, to within seconds: what waited in the topics is read
@@ -79,27 +92,40 @@ public final class Subscriptions implements SmartLifecycle {
     private void startWhenBrokerIsThere() {
         var members = containers.get();
         try {
-            topics.get().await();
+            var needed = topics.get();
+            needed.await();
             startAll(members);
-            Instant connectedBy = clock.instant().plus(TIME_TO_CONNECT);
-            while (!members.isEmpty()) {
-                Thread.sleep(WATCH_PERIOD);
-                startStopped();
-                noteListening(members);
-                if (listeningSince != null || clock.instant().isAfter(connectedBy)) {
-                    watchConnections(members);
-                }
-            }
+            watch(members, needed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private void watch(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members, BrokerTopics needed)
+            throws InterruptedException {
+        var connectedBy = clock.instant().plus(TIME_TO_CONNECT);
+        var sinceTopicCheck = Duration.ZERO;
+        while (true) {
+            Thread.sleep(WATCH_PERIOD);
+            startStopped();
+            noteListening(members);
+            if (listeningSince != null || clock.instant().isAfter(connectedBy)) {
+                watchConnections(members);
+            }
+            sinceTopicCheck = sinceTopicCheck.plus(WATCH_PERIOD);
+            if (sinceTopicCheck.compareTo(topicCheckInterval) >= 0
+                    && outages.waitingFor().isEmpty()) {
+                sinceTopicCheck = Duration.ZERO;
+                needed.restoreDeleted();
+            }
+        }
+    }
+
     private synchronized void startAll(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members) {
         if (starter != null) {
-            members.forEach(ConcurrentMessageListenerContainer::start);
-            listeners =
-                    new Listeners(members.stream().map(Subscriptions::watched).toList(), clock);
+            var all = new Listeners(members.stream().map(Subscriptions::watched).toList(), clock);
+            all.start();
+            listeners = all;
         }
     }
 

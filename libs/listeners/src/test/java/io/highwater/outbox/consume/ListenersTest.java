@@ -13,6 +13,7 @@ class ListenersTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean healthy = true;
     private boolean recovers;
+    private boolean refuses;
     private int restarts;
 
     private final InstantSource time = () -> now;
@@ -22,6 +23,9 @@ class ListenersTest {
 
     private void restart() {
         restarts++;
+        if (refuses) {
+            throw new IllegalStateException("no consumer", new IllegalArgumentException("the heartbeat is too slow"));
+        }
         healthy = recovers;
     }
 
@@ -37,11 +41,24 @@ class ListenersTest {
     void aStoppedListenerIsNamedAndStartedAgain() {
         healthy = false;
         recovers = true;
-        assertThat(listeners.stopped()).containsExactly("payment-service");
+        assertThat(listeners.stopped()).containsOnlyKeys("payment-service");
 
         listeners.startStopped();
 
         assertThat(restarts).isEqualTo(1);
+        assertThat(listeners.stopped()).isEmpty();
+    }
+
+    @Test
+    void oneThatCannotStartIsNamedWithTheReasonAndTriedAgain() {
+        refuses = true;
+        listeners.start();
+        assertThat(listeners.stopped()).containsEntry("payment-service", "cannot start: the heartbeat is too slow");
+
+        refuses = false;
+        recovers = true;
+        passSeconds(1);
+
         assertThat(listeners.stopped()).isEmpty();
     }
 

@@ -186,13 +186,17 @@ class ListeningIT {
 
     @Test
     void anOutageIsWaitedOutInOrder() {
-        handlers.outages.set(5);
+        handlers.outages.set(Integer.MAX_VALUE);
 
         send(id, "Note.v1", "{\"text\": \"hello\"}");
         sendLast();
 
+        await().atMost(PATIENCE).until(() -> handlers.outages.get() < Integer.MAX_VALUE - 4);
+        assertThat(health.health().getStatus().getCode()).isEqualTo("WAITING");
+        assertThat(health.health().getDetails().get("waitingFor")).asString().contains("jdbc:postgresql:", ": down");
+        handlers.outages.set(0);
+
         awaitHandled("hello", "last");
-        assertThat(handlers.outages).hasValueLessThan(1);
     }
 
     /// An `Error` ends the consumer's thread; the watch starts it anew, and the message comes again.
@@ -208,7 +212,7 @@ class ListeningIT {
         handlers.errors.set(0);
         assertThat(down.getDetails().get("stopped")).asString().contains("listening-");
         awaitHandled("hello");
-        assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+        await().atMost(PATIENCE).until(() -> health.health().getStatus().equals(Status.UP));
         await().atMost(PATIENCE).until(() -> subscriptions.listeningSince().isPresent());
     }
 

@@ -1,9 +1,10 @@
 package io.highwater.outbox.outage;
 
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One line when something we need goes away, one when it is back; nothing for every attempt between.
+/// One line when something we need goes down, one when it is back; nothing for every attempt between.
 ///
 /// Thread-safety: any thread.
 public final class OutageLog {
@@ -19,6 +20,7 @@ public final class OutageLog {
     }
 
     public synchronized void down(String cause) {
+        reason = cause;
         if (!down) {
             down = true;
             LOG.atWarn().addKeyValue("error", cause).log("waiting for {}", what);
@@ -32,6 +34,11 @@ public final class OutageLog {
             reason = why;
             LOG.atWarn().log("waiting for {}: {}", what, why);
         }
+    }
+
+    /// What is waited for, and the latest reason; empty when it is there.
+    public synchronized Optional<String> waitingFor() {
+        return down ? Optional.of("%s: %s".formatted(what, reason)) : Optional.empty();
     }
 
     public synchronized void up() {
