@@ -17,5 +17,11 @@
       <groupId>io.highwater</groupId>
       <artifactId>highwater-listeners</artifactId>
     </dependency>
+
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>platform-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

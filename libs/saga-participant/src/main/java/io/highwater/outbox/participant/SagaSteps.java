@@ -9,11 +9,13 @@ import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -22,10 +24,18 @@ import tools.jackson.databind.json.JsonMapper;
 /// The steps this service has carried out, each with its reply.
 ///
 /// A missing reply makes a saga command a step again, under the same message id. The step is not repeated then:
-/// its reply is, under the id it had, so that a consumer that has already read it ignores it.
+/// its reply is, under the id it had, so that a consumer that has already read it ignores it. So the
+/// listener of the commands needs `@EveryDelivery`.
+///
+/// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
-    /// Where sagas listen; key: saga id.
-    private static final String REPLIES = "saga_replies";
+    private static final String DEFAULT_TOPIC = "saga_replies";
+
+    /// Width of `saga_step.step`.
+    private static final int MAX_STEP_CHARS = 64;
+
+    /// Before the name of a step, the name of its compensation.
+    private static final String COMPENSATION = "undo:";
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
@@ -58,21 +68,55 @@ public class SagaSteps {
                         .update());
     }
 
-    /// Carries out a step if it was not before, and replies to the saga in both cases.
-    ///
-    /// @param replies the sealed interface of this service's replies
-    /// @param action  what the step does; its result is the reply
+    /// As [#carryOut(String, UUID, String, Class, Supplier)], with the reply on the topic `saga_replies`.
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void carryOut(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        carryOut(DEFAULT_TOPIC, sagaId, step, replies, action);
+    }
+
+    /// Carries out a step if it was not before, and replies to the saga in both cases. A step that
+    /// [#compensate] has overtaken is not carried out and gets no reply.
+    ///
+    /// @param replyTopic where the saga listens; the key of the reply is the saga's id
+    /// @param step       names it among the steps that this service carries out for one saga; at most 64 characters
+    /// @param replies    the class of the reply, or a sealed interface of the possible ones
+    /// @param action     what the step does; its result is the reply
+    @Transactional(propagation = Propagation.MANDATORY)
+    public <R> void carryOut(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        requireName(step, MAX_STEP_CHARS);
         if (claim(sagaId, step)) {
             var reply = action.get();
             var id = UuidV7.next(clock);
+            send(replyTopic, sagaId, id, reply);
             replied.add(List.of(new Done(sagaId, step, id, reply)));
-            send(sagaId, id, reply);
         } else {
-            replied.flush(); // It may be one of this transaction.
-            var stored = stored(sagaId, step);
-            send(sagaId, stored.replyId(), json.readValue(stored.reply(), classOf(stored.replyType(), replies)));
+            stored(sagaId, step).ifPresent(stored -> send(replyTopic, sagaId, stored.replyId(), read(stored, replies)));
+        }
+    }
+
+    /// Compensates a step once, and replies to the saga each time. A saga also compensates a step whose result it does
+    /// not know. If that step has not arrived yet, it is blocked for good, and `undo` is not called.
+    ///
+    /// @param step    as it is given to `carryOut`; at most 59 characters
+    /// @param replies a sealed interface of the replies to the step and to its compensation
+    /// @param undo    gets the reply to the step, which may be a refusal
+    @Transactional(propagation = Propagation.MANDATORY)
+    public <R> void compensate(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
+        requireName(step, MAX_STEP_CHARS - COMPENSATION.length());
+        carryOut(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
+            // A claim that never gets a reply is the fence.
+            if (!claim(sagaId, step)) {
+                stored(sagaId, step).ifPresent(stored -> undo.accept(read(stored, replies)));
+            }
+            return reply;
+        });
+    }
+
+    private static void requireName(String step, int maxChars) {
+        if (step.length() > maxChars) {
+            throw new IllegalArgumentException("the step %s has more than %s characters".formatted(step, maxChars));
         }
     }
 
@@ -107,23 +151,36 @@ public class SagaSteps {
         return steps.stream().map(value).toArray(String[]::new);
     }
 
-    private Stored stored(UUID sagaId, String step) {
-        return jdbc.sql("SELECT reply_id, reply_type, reply FROM saga_step WHERE saga_id = :saga AND step = :step")
+    /// Empty for a step that is blocked.
+    private Optional<Stored> stored(UUID sagaId, String step) {
+        replied.flush(); // It may be one of this transaction.
+        return jdbc.sql("""
+            SELECT reply_id, reply_type, reply FROM saga_step
+            WHERE saga_id = :saga AND step = :step AND reply_id IS NOT NULL\
+            """)
                 .param("saga", sagaId)
                 .param("step", step)
                 .query(Stored.class)
-                .single();
+                .optional();
     }
 
-    private void send(UUID sagaId, UUID id, Object reply) {
-        outbox.append(OutboxMessage.of(REPLIES, sagaId.toString(), reply).withId(id));
+    private void send(String topic, UUID sagaId, UUID id, Object reply) {
+        outbox.append(OutboxMessage.of(topic, sagaId.toString(), reply).withId(id));
     }
 
-    private static Class<?> classOf(String type, Class<?> replies) {
-        return Arrays.stream(replies.getPermittedSubclasses())
-                .filter(reply -> MessageTypes.of(reply).stream().anyMatch(type::equals))
+    private <R> R read(Stored stored, Class<R> replies) {
+        var type = classesOf(replies)
+                .filter(reply -> MessageTypes.of(reply).stream().anyMatch(stored.replyType()::equals))
                 .findAny()
-                .orElseThrow(() -> new IllegalStateException("%s is no %s".formatted(type, replies.getSimpleName())));
+                .orElseThrow(() -> new IllegalStateException("the stored reply %s is not %s, nor permitted by it"
+                        .formatted(stored.replyType(), replies.getSimpleName())));
+        return replies.cast(json.readValue(stored.reply(), type));
+    }
+
+    private static Stream<Class<?>> classesOf(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(SagaSteps::classesOf)
+                : Stream.of(type);
     }
 
     private record Done(UUID sagaId, String step, UUID replyId, Object reply) {}

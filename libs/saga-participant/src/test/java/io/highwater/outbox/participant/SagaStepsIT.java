@@ -1,0 +1,116 @@
+package io.highwater.outbox.participant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.schema.Schemas;
+import io.highwater.testing.TestDatabase;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+class SagaStepsIT {
+    private static final DataSource DATABASE =
+            new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
+
+    sealed interface HotelReply {}
+
+    sealed interface BookingReply extends HotelReply {}
+
+    @MessageType("Booked.v1")
+    record Booked(int room) implements BookingReply {}
+
+    @MessageType("Cancelled.v1")
+    record Cancelled() implements HotelReply {}
+
+    private final UUID saga = UUID.randomUUID();
+    private final List<OutboxMessage> sent = new ArrayList<>();
+    private final List<HotelReply> undone = new ArrayList<>();
+    private final SagaSteps steps =
+            new SagaSteps(JdbcClient.create(DATABASE), this::append, JsonMapper.shared(), Clock.systemUTC());
+    private int bookings;
+
+    @BeforeAll
+    static void createTheTable() {
+        new Schemas(DATABASE).migrate(new ParticipantAutoConfiguration().highwaterSagaStepSchema());
+    }
+
+    @Test
+    void aRepeatedCommandGetsTheSameReplyOnTheSagasTopic() {
+        inOneBatch(this::book);
+        inOneBatch(this::book);
+
+        assertThat(bookings).isOne();
+        assertThat(sent)
+                .hasSize(2)
+                .extracting(OutboxMessage::topic, OutboxMessage::key, OutboxMessage::payload, OutboxMessage::id)
+                .containsOnly(tuple(
+                        "trip_replies",
+                        saga.toString(),
+                        new Booked(1),
+                        sent.getFirst().id()));
+    }
+
+    @Test
+    void withoutATopicTheReplyGoesToSagaReplies() {
+        Runnable book = () -> steps.carryOut(saga, "book", Booked.class, () -> new Booked(++bookings));
+
+        inOneBatch(book, book);
+
+        assertThat(sent)
+                .extracting(OutboxMessage::topic, OutboxMessage::payload)
+                .containsExactly(tuple("saga_replies", new Booked(1)), tuple("saga_replies", new Booked(1)));
+    }
+
+    @Test
+    void aCompensationUndoesOnceWhatTheStepReplied() {
+        inOneBatch(this::book, this::cancel, this::cancel);
+
+        assertThat(undone).containsExactly(new Booked(1));
+        assertThat(sent)
+                .extracting(OutboxMessage::payload)
+                .containsExactly(new Booked(1), new Cancelled(), new Cancelled());
+    }
+
+    @Test
+    void aCompensationThatOvertakesItsStepBlocksIt() {
+        inOneBatch(this::cancel);
+        inOneBatch(this::book);
+
+        assertThat(bookings).isZero();
+        assertThat(undone).isEmpty();
+        assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Cancelled());
+    }
+
+    private void book() {
+        steps.carryOut("trip_replies", saga, "book", HotelReply.class, () -> new Booked(++bookings));
+    }
+
+    private void cancel() {
+        steps.compensate("trip_replies", saga, "book", HotelReply.class, undone::add, new Cancelled());
+    }
+
+    private UUID append(OutboxMessage message) {
+        sent.add(message);
+        return Objects.requireNonNull(message.id());
+    }
+
+    private static void inOneBatch(Runnable... handlers) {
+        new TransactionTemplate(new JdbcTransactionManager(DATABASE))
+                .executeWithoutResult(
+                        _ -> BatchWriter.together(() -> List.of(handlers).forEach(Runnable::run)));
+    }
+}
