@@ -1,0 +1,339 @@
+package io.highwater.saga;
+
+import static io.highwater.saga.engine.TripSaga.TIMING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.consume.ListenersAutoConfiguration;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.engine.Decision;
+import io.highwater.saga.engine.Failure;
+import io.highwater.saga.engine.Operation;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.engine.TripSaga;
+import io.highwater.saga.engine.TripSaga.CalledOff;
+import io.highwater.saga.engine.TripSaga.CarBooked;
+import io.highwater.saga.engine.TripSaga.RoomBooked;
+import io.highwater.saga.engine.TripSaga.SeatBooked;
+import io.highwater.saga.engine.TripSaga.SeatCancelled;
+import io.highwater.saga.engine.TripSaga.Sorry;
+import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.store.SagaViews;
+import io.highwater.saga.web.SagaEndpointsAutoConfiguration;
+import io.highwater.testing.TestDatabase;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.stereotype.Controller;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// The library in a bare application: a data source, and no broker. The test hands the replies to the listener.
+class SagasIT {
+    private static final JdbcClient JDBC =
+            JdbcClient.create(new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas"));
+    private static final SagaDefinition<Trip> V1 = TripSaga.definition(TIMING);
+    private static final SagaDefinition<Trip> V2 = TripSaga.sideBySide(TIMING);
+    private static final Trip ADA = new Trip("ada");
+
+    private final List<SagaEnded> ends = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void forgetAllSagas() {
+        JDBC.sql("""
+            DO $$ BEGIN
+                IF to_regclass('saga_instance') IS NOT NULL THEN DELETE FROM saga_instance; END IF;
+            END $$\
+            """).update();
+    }
+
+    @Test
+    void aRunningSagaKeepsItsVersionAndANewOneTakesTheHighest() {
+        application(V1).run(app -> app.getBean(Sagas.class).start("trip", "old", ADA));
+
+        application(V2, V1).run(app -> {
+            var young = app.getBean(Sagas.class).start("trip", "young", ADA);
+            var old = app.getBean(Sagas.class).start("trip", "old", ADA);
+            reply(app, old, new SeatBooked(), new RoomBooked());
+            reply(app, young, new SeatBooked(), new CarBooked(), new RoomBooked());
+
+            assertThat(sent(old)).containsExactly("BookSeat.v1", "BookRoom.v1", "Pay.v1");
+            assertThat(sent(young)).containsExactlyInAnyOrder("BookSeat.v1", "BookRoom.v1", "BookCar.v1", "Pay.v1");
+        });
+    }
+
+    @Test
+    void aStartThatWouldStrandSagasSaysHowManyAndWhatToDo() {
+        application(V1)
+                .run(app -> List.of("a", "b")
+                        .forEach(key -> app.getBean(Sagas.class).start("trip", key, ADA)));
+        var reordered = TripSaga.version(1, TIMING)
+                .step(TripSaga.room())
+                .step(TripSaga.seat())
+                .build();
+
+        assertRefused(
+                application(V2),
+                "This start would strand 2 running sagas of trip version 1, which is not defined: keep its definition"
+                        + " beside the new one until its sagas have ended.");
+        assertRefused(
+                application(reordered, V2),
+                "This start would strand 2 running sagas of trip version 1, whose steps have changed from [seat"
+                    + " (compensatable), room (compensatable), pay (pivot), ticket (retriable)] to [room"
+                    + " (compensatable), seat (compensatable)]: restore them, and define the new steps as version 3.");
+
+        JDBC.sql("UPDATE saga_instance SET outline = ''").update();
+        assertRefused(application(reordered), "changed from [seat, room, pay, ticket] to [room");
+
+        JDBC.sql("UPDATE saga_instance SET data = '{\"traveller\": {\"name\": \"ada\"}}'")
+                .update();
+        assertRefused(application(V1), "whose class Trip cannot read the data of saga");
+    }
+
+    @Test
+    void aStrandedSagaWaitsForItsVersionIfThatIsAllowed() {
+        application(V1).run(app -> app.getBean(Sagas.class).start("trip", "a", ADA));
+
+        application(V2).withPropertyValues("highwater.saga.allow-stranded=true").run(app -> {
+            var saga = app.getBean(SagaViews.class).get("trip", "a").orElseThrow();
+            var retry = new Operation(Operation.Action.RETRY, "olga", "try");
+
+            assertThatThrownBy(() -> reply(app, saga.id(), new SeatBooked())).hasMessageContaining("not defined");
+            assertThat(app.getBean(Sagas.class).operate(saga.id(), retry)).containsInstanceOf(Decision.Refused.class);
+            assertThat(app.getBean(SagaViews.class).get(saga.id())).contains(saga);
+        });
+    }
+
+    @Test
+    void aSagaEndsOnceAndThenNeedsNoDefinition() {
+        application(V1).run(app -> {
+            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            app.getBean(Sagas.class).cancel("trip", "a", "ill\0");
+            reply(app, id, new SeatCancelled(), new CalledOff());
+        });
+
+        application(V2).run(app -> {
+            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            reply(app, id, new SeatBooked());
+
+            assertThat(app.getBean(SagaViews.class).timeline(id))
+                    .extracting(TimelineEntry::what)
+                    .endsWith(
+                            TimelineEntry.What.REJECTED,
+                            TimelineEntry.What.START_IGNORED,
+                            TimelineEntry.What.ANSWER_IGNORED);
+            assertThat(ends)
+                    .containsExactly(new SagaEnded(
+                            id, "trip", "a", SagaStatus.REJECTED, new Failure(Failure.CANCELLED, "ill\uFFFD")));
+        });
+    }
+
+    @Test
+    void aStartIsPartOfTheCallersTransactionAndRivalsGetOneSaga() {
+        application(V1).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            var undone = transactions(app).execute(transaction -> {
+                transaction.setRollbackOnly();
+                return sagas.start("trip", "a", ADA);
+            });
+            Callable<UUID> start = () -> sagas.start("trip", "a", ADA);
+            try (var rivals = TestDatabase.rivals()) {
+                var ids = rivals.invokeAll(Collections.nCopies(8, start)).stream()
+                        .map(Future::resultNow)
+                        .distinct()
+                        .toList();
+
+                assertThat(ids).hasSize(1).doesNotContain(undone);
+                assertThat(sent(ids.getFirst())).containsExactly("BookSeat.v1");
+                assertThat(sent(undone)).isEmpty();
+            }
+            assertThatIllegalArgumentException().isThrownBy(() -> sagas.start("tirp", "b", ADA));
+            assertThatIllegalArgumentException().isThrownBy(() -> sagas.start("trip", "b", "ada"));
+            assertThatIllegalArgumentException().isThrownBy(() -> sagas.start("trip", "b".repeat(65), ADA));
+            assertThat(sent(sagas.start("trip", "b".repeat(64), ADA))).hasSize(1);
+        });
+    }
+
+    @Test
+    void aReplyThatFitsTwoSagasOfOneKeyIsForTheOneThatAsked() {
+        application(paying("deposit"), paying("balance")).run(app -> {
+            var deposit = app.getBean(Sagas.class).start("deposit", "a", ADA);
+            app.getBean(Sagas.class).start("balance", "a", ADA);
+            var command = JDBC.sql("SELECT id FROM outbox_event WHERE message_key = ?")
+                    .param(deposit.toString())
+                    .query(String.class)
+                    .single();
+
+            deliver(app, "someone", command, List.of(new Sorry("a")));
+
+            assertThat(ends).extracting(SagaEnded::type).containsExactly("deposit");
+        });
+    }
+
+    @Test
+    void aMistakeInTheSetUpIsOneSentence() {
+        var unnamed = TripSaga.version(1, TIMING)
+                .step(TripSaga.pay())
+                .startedBy("wishes", Trip.class, Trip::traveller, trip -> trip)
+                .build();
+
+        assertRefused(application(V1, V1), "Two beans define saga trip version 1");
+        assertRefused(application(unnamed), "annotate it with @MessageType");
+        assertRefused(
+                application(V1)
+                        .withPropertyValues("highwater.saga.endpoints.enabled=true")
+                        .withClassLoader(new FilteredClassLoader("org.springframework.web.servlet")),
+                "add spring-boot-starter-webmvc");
+    }
+
+    @Test
+    void theApplicationGetsNoRoutesNoSchedulingAndNoClock() {
+        application(V1).run(app -> {
+            assertThat(app.getBeanNamesForAnnotation(Controller.class)).isEmpty();
+            assertThat(app)
+                    .doesNotHaveBean(ScheduledAnnotationBeanPostProcessor.class)
+                    .doesNotHaveBean(Clock.class);
+        });
+    }
+
+    @Test
+    void operatorsSeeAndSkipStepsThatRunSideBySide() {
+        application(V2)
+                .withConfiguration(
+                        AutoConfigurations.of(WebMvcAutoConfiguration.class, ValidationAutoConfiguration.class))
+                .withPropertyValues("highwater.saga.endpoints.enabled=true", "highwater.saga.endpoints.path=/ops")
+                .run(app -> {
+                    var http = MockMvcTester.from(app);
+                    var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+                    reply(app, id, new SeatBooked());
+
+                    assertThat(http.get().uri("/ops?step=car&businessKey=a"))
+                            .bodyJson()
+                            .isLenientlyEqualTo("{items: [{businessKey: 'a', version: 2, step: 'room'}]}");
+                    assertThat(http.get().uri("/ops/" + id))
+                            .bodyJson()
+                            .isLenientlyEqualTo("{awaiting: {step: 'room'}, alongside: [{step: 'car', attempt: 1}]}");
+                    assertThat(skip(http, id, "{\"reason\": \"\\u2003\"}"))
+                            .hasStatus(400)
+                            .bodyJson()
+                            .isLenientlyEqualTo("{violations: [{field: 'reason', reason: 'must be given'}]}");
+                    assertThat(skip(http, id, "{\"reason\": \"by phone\"}")).hasStatus(409);
+                    assertThat(skip(http, id, "{\"reason\": \"by phone\", \"step\": \"room\"}"))
+                            .bodyJson()
+                            .isLenientlyEqualTo("{awaiting: {step: 'car'}}");
+                });
+    }
+
+    private static MockMvcTester.MockMvcRequestBuilder skip(MockMvcTester http, UUID id, String body) {
+        return http.post()
+                .uri("/ops/{id}/skip-step", id)
+                .contentType(MediaType.APPLICATION_JSON)
+                .content(body);
+    }
+
+    /// Its refusals name the business key.
+    private static SagaDefinition<Trip> paying(String type) {
+        return SagaDefinition.of(type, 1, Trip.class)
+                .step(TripSaga.pay())
+                .repliesOn("trip_replies")
+                .repliesByBusinessKey("trip_replies", Sorry.class, Sorry::reason)
+                .build();
+    }
+
+    private WebApplicationContextRunner application(SagaDefinition<?>... definitions) {
+        var application = new WebApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        DataSourceAutoConfiguration.class,
+                        DataSourceTransactionManagerAutoConfiguration.class,
+                        KafkaAutoConfiguration.class,
+                        JdbcOutboxAutoConfiguration.class,
+                        ListenersAutoConfiguration.class,
+                        SagaAutoConfiguration.class,
+                        SagaEndpointsAutoConfiguration.class))
+                .withPropertyValues(
+                        "spring.datasource.url=" + TestDatabase.jdbcUrl("sagas"),
+                        "spring.datasource.username=sagas",
+                        "spring.datasource.password=sagas",
+                        "spring.datasource.hikari.minimum-idle=1",
+                        "spring.kafka.bootstrap-servers=localhost:1",
+                        "spring.kafka.listener.auto-startup=false")
+                .withBean(Ends.class, () -> new Ends(ends));
+        for (int index = 0; index < definitions.length; index++) {
+            var definition = definitions[index];
+            application = application.withBean("definition" + index, SagaDefinition.class, () -> definition);
+        }
+        return application;
+    }
+
+    record Ends(List<SagaEnded> heard) {
+        @EventListener
+        void on(SagaEnded ended) {
+            heard.add(ended);
+        }
+    }
+
+    private static void assertRefused(WebApplicationContextRunner application, String sentence) {
+        application.run(
+                app -> assertThat(Stream.iterate(app.getStartupFailure(), Objects::nonNull, Throwable::getCause))
+                        .filteredOn(SetupException.class::isInstance)
+                        .extracting(Throwable::getMessage)
+                        .singleElement()
+                        .asString()
+                        .contains(sentence));
+    }
+
+    private static void reply(ApplicationContext app, UUID sagaId, Object... replies) {
+        deliver(app, sagaId.toString(), "", List.of(replies));
+    }
+
+    /// As one batch.
+    private static void deliver(ApplicationContext app, String key, String cause, List<Object> replies) {
+        var envelope =
+                new Envelope("", "", "", "", Instant.EPOCH, "", cause, "", key, new byte[0], "trip_replies", 0, 0);
+        var receiver = app.getBean(SagaReceiver.class);
+        transactions(app)
+                .executeWithoutResult(
+                        _ -> BatchWriter.together(() -> replies.forEach(it -> receiver.handle(it, envelope))));
+    }
+
+    private static TransactionTemplate transactions(ApplicationContext app) {
+        return new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
+    }
+
+    private static List<String> sent(UUID sagaId) {
+        return JDBC.sql("SELECT type FROM outbox_event WHERE message_key = ? ORDER BY created_at")
+                .param(sagaId.toString())
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+}
