@@ -2,6 +2,7 @@ package io.highwater.broker.server;
 
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.config.Endpoint;
 import io.highwater.broker.server.gauges.GroupGauges;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,11 +85,20 @@ public final class Broker implements AutoCloseable {
         return start(config, new SystemDisk());
     }
 
+    /// As above, for tests that inject faults: `interceptor` wraps the dispatcher of every new connection.
+    public static Broker start(BrokerConfig config, UnaryOperator<Dispatcher> interceptor) {
+        return start(config, new SystemDisk(), interceptor);
+    }
+
     /// As above, on a disk with faults of its own.
     static Broker start(BrokerConfig config, Disk disk) {
+        return start(config, disk, UnaryOperator.identity());
+    }
+
+    private static Broker start(BrokerConfig config, Disk disk, UnaryOperator<Dispatcher> interceptor) {
         var broker = new Broker(config, disk);
         try {
-            broker.open();
+            broker.open(interceptor);
             return broker;
         } catch (RuntimeException | Error e) {
             broker.close();
@@ -145,7 +156,7 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private void open() {
+    private void open(UnaryOperator<Dispatcher> interceptor) {
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
         NodeSecurity security = keep(new NodeSecurity(config, disk));
         security.register(registry);
@@ -161,7 +172,7 @@ public final class Broker implements AutoCloseable {
         var listeners = keep(new Listeners(
                 config,
                 loops,
-                () -> new ColdReads(node.dispatcher(), background),
+                () -> new ColdReads(interceptor.apply(node.dispatcher()), background),
                 new NetworkMetrics(registry),
                 node.connectionRates(),
                 node.parts().limits(),
