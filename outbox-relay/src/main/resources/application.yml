@@ -33,17 +33,13 @@ highwater:
     port: ${HIGHWATER_POSTGRES_PORT:15432}
     password: ${HIGHWATER_POSTGRES_PASSWORD_RELAY:relay}
     # One entry per database. Missing settings follow from its name and from the settings above.
+    # These are the shop's. They are left out as soon as a source has a url.
     sources:
-      orders:
-        database: orders
-      inventory:
-        database: inventory
-      payments:
-        database: payments
-      sagas:
-        database: sagas
-      notifications:
-        database: notifications
+      orders: {database: orders, built-in: true}
+      inventory: {database: inventory, built-in: true}
+      payments: {database: payments, built-in: true}
+      sagas: {database: sagas, built-in: true}
+      notifications: {database: notifications, built-in: true}
 logging:
   pattern:
     console: "%d{HH:mm:ss.SSS} %-5level outbox-relay [%X{traceId}] [%X{orderId}] %logger{0} %msg %kvp%n%wEx"

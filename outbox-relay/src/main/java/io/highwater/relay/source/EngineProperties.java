@@ -27,6 +27,7 @@ final class EngineProperties {
         properties.setProperty("database.dbname", source.database());
         properties.setProperty("database.user", source.user());
         properties.setProperty("database.password", source.password());
+        source.driverProperties().forEach((name, value) -> properties.setProperty("driver." + name, value));
         // Retrying is the supervisor's: an engine that is in trouble ends, and says why.
         properties.setProperty("errors.max.retries", "0");
         // An engine that resumes connects twice. The database may need a moment to notice that the first connection is

@@ -2,8 +2,10 @@ package io.highwater.relay.source;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -47,10 +49,22 @@ public record RelaySettings(
         @DefaultValue("relay") String password,
         @DefaultValue Map<String, SourceSettings> sources) {
 
-    /// What a source says for itself; what it leaves out comes from the relay's settings or from its
-    /// name.
+    /// @throws IllegalArgumentException if a source is invalid
+    public RelaySettings {
+        var _ = resolve(sources, host, port, user, password);
+    }
+
+    /// The settings of one source. What is left out comes from the relay's settings or from the source's name.
+    ///
+    /// @param enabled whether it is read. By default it is, unless it is built in and another source has a `url`
+    /// @param builtIn marks the shop's sources in the relay's own `application.yml`
+    /// @param url     a JDBC URL with one host. It replaces `host`, `port` and `database`, and its parameters, such
+    as
+    ///                `sslmode`, go to the driver
     public record SourceSettings(
-            @DefaultValue("true") boolean enabled,
+            @Nullable Boolean enabled,
+            @DefaultValue("false") boolean builtIn,
+            @Nullable String url,
             @Nullable String host,
             @Nullable Integer port,
             @Nullable String database,
@@ -62,24 +76,30 @@ public record RelaySettings(
 
     /// The sources to read, in the order of their names.
     public List<Source> enabledSources() {
-        return sources.entrySet().stream()
-                .filter(entry -> entry.getValue().enabled())
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> source(entry.getKey(), entry.getValue()))
-                .toList();
+        return resolve(sources, host, port, user, password);
     }
 
-    private Source source(String name, SourceSettings own) {
-        return new Source(
-                name,
-                or(own.host(), host),
-                or(own.port(), port),
-                or(own.database(), name),
-                or(own.user(), user),
-                or(own.password(), password),
-                or(own.slot(), "outbox_" + name),
-                own.publication(),
-                own.table());
+    private static List<Source> resolve(
+            Map<String, SourceSettings> sources, String host, int port, String user, String password) {
+        var readsShop = sources.values().stream().allMatch(source -> source.url() == null);
+        var enabled = new ArrayList<Source>();
+        new TreeMap<>(sources).forEach((name, own) -> {
+            if (or(own.enabled(), readsShop || !own.builtIn() || own.url() != null)) {
+                var source = new Source(
+                        name,
+                        or(own.host(), host),
+                        or(own.port(), port),
+                        or(own.database(), name),
+                        or(own.user(), user),
+                        or(own.password(), password),
+                        Map.of(),
+                        or(own.slot(), "outbox_" + name),
+                        own.publication(),
+                        own.table());
+                enabled.add(own.url() == null ? source : source.at(own.url()));
+            }
+        });
+        return List.copyOf(enabled);
     }
 
     private static <T> T or(@Nullable T value, T otherwise) {

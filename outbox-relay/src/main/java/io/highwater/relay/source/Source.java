@@ -1,10 +1,16 @@
 package io.highwater.relay.source;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.postgresql.Driver;
 
 /// A database whose outbox is relayed.
 ///
 /// @param name  how the relay calls it: in its endpoint, metrics, logs and in the name of its position file
+/// @param driverProperties further properties of the JDBC driver, such as `sslmode`
 /// @param slot  the replication slot; it is also the lease: a second relay on the same slot waits
 /// @param table schema and name; a partitioned table's root
 public record Source(
@@ -14,6 +20,7 @@ public record Source(
         String database,
         String user,
         String password,
+        Map<String, String> driverProperties,
         String slot,
         String publication,
         String table) {
@@ -21,6 +28,7 @@ public record Source(
     private static final Pattern SLOT = Pattern.compile("[a-z0-9_]{1,63}");
 
     public Source {
+        driverProperties = Map.copyOf(driverProperties);
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "highwater.relay.sources: a name is made of a-z, 0-9, _ and -, but there is '%s'".formatted(name));
@@ -32,7 +40,35 @@ public record Source(
         }
     }
 
-    /// The JDBC address of the database.
+    /// This source with what a JDBC URL says: host, port, database, parameters, and perhaps user and password.
+    Source at(String url) {
+        var login = new Properties();
+        login.setProperty("user", user);
+        login.setProperty("password", password);
+        var parsed = url.matches("jdbc:postgresql://[^/,@]+/[^?]+(\\?.*)?") ? Driver.parseURL(url, login) : null;
+        if (parsed == null) {
+            // Without the URL, which may hold a password.
+            throw new IllegalArgumentException(
+                    "highwater.relay.sources.%s.url must be jdbc:postgresql://host:port/database, with one host"
+                            .formatted(name));
+        }
+        var others = new HashMap<String, String>();
+        parsed.stringPropertyNames().forEach(key -> others.put(key, parsed.getProperty(key)));
+        others.keySet().removeAll(Set.of("PGHOST", "PGPORT", "PGDBNAME", "user", "password"));
+        return new Source(
+                name,
+                parsed.getProperty("PGHOST"),
+                Integer.parseInt(parsed.getProperty("PGPORT")),
+                parsed.getProperty("PGDBNAME"),
+                parsed.getProperty("user"),
+                parsed.getProperty("password"),
+                others,
+                slot,
+                publication,
+                table);
+    }
+
+    /// The JDBC URL of the database, without parameters.
     public String jdbcUrl() {
         return "jdbc:postgresql://%s:%s/%s".formatted(host, port, database);
     }

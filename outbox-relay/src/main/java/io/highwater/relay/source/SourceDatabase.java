@@ -8,13 +8,18 @@ import java.util.Properties;
 
 /// The questions that the relay has for a source besides its rows. Every call opens a connection of its own and
 /// blocks for a few seconds at most.
-final class SourceDatabase {
+public final class SourceDatabase {
     /// The connection of our own last engine may need a moment to end.
     private static final int LOOKS_AT_TAKEN_SLOT = 10;
 
+    private static final String INVALID_PASSWORD = "28P01";
+    private static final String INVALID_AUTHORIZATION = "28000";
+    private static final String UNKNOWN_DATABASE = "3D000";
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
+
     private final Source source;
 
-    SourceDatabase(Source source) {
+    public SourceDatabase(Source source) {
         this.source = source;
     }
 
@@ -39,29 +44,54 @@ final class SourceDatabase {
         LOST
     }
 
-    /// Looks whether an engine could work here.
+    /// What keeps the relay from reading this source, in one sentence; empty if nothing does.
+    public Optional<String> obstacle() {
+        return look().missing();
+    }
+
+    /// Checks whether an engine could work here.
     Finding look() {
         try (var connection = connect()) {
-            if (!"logical".equals(text(connection, "SHOW wal_level"))) {
-                return Finding.notYet("PostgreSQL runs without wal_level=logical");
-            }
-            var publications =
-                    "SELECT count(*) FROM pg_publication WHERE pubname = '%s'".formatted(source.publication());
-            if ("0".equals(text(connection, publications))) {
-                return Finding.notYet("publication %s is not there yet (the service's migration makes it)"
-                        .formatted(source.publication()));
-            }
             var slot = slot(connection);
             for (var look = 1; slot == Slot.TAKEN && look < LOOKS_AT_TAKEN_SLOT; look++) {
                 text(connection, "SELECT pg_sleep(0.1)");
                 slot = slot(connection);
             }
-            return slot == Slot.TAKEN
-                    ? Finding.notYet("another relay reads from slot %s".formatted(source.slot()))
-                    : new Finding(Optional.empty(), slot);
+            if (slot == Slot.TAKEN) {
+                return Finding.notYet("another relay reads from slot %s".formatted(source.slot()));
+            }
+            var missing = new Prerequisites(source, connection)
+                    .firstMissing(slot == Slot.PRESENT)
+                    .or(this::replicationRefusal);
+            return missing.isPresent() ? Finding.notYet(missing.get()) : new Finding(Optional.empty(), slot);
         } catch (SQLException failed) {
-            return Finding.notYet("database cannot be reached: " + firstLine(failed));
+            return Finding.notYet(explain(failed));
         }
+    }
+
+    /// Tried for real, because managed servers give this privilege by roles of their own.
+    private Optional<String> replicationRefusal() {
+        try (var _ = connectForReplication()) {
+            return Optional.empty();
+        } catch (SQLException failed) {
+            return Optional.of(
+                    INSUFFICIENT_PRIVILEGE.equals(failed.getSQLState())
+                            ? "role %s may not replicate; run ALTER ROLE %s REPLICATION"
+                                    .formatted(source.user(), source.user())
+                            : "PostgreSQL refuses a replication connection: " + firstLine(failed));
+        }
+    }
+
+    private String explain(SQLException failed) {
+        return switch (String.valueOf(failed.getSQLState())) {
+            // PostgreSQL does not tell a client which of the two it is.
+            case INVALID_PASSWORD ->
+                "role %s does not exist in PostgreSQL at %s:%s, or its password is wrong"
+                        .formatted(source.user(), source.host(), source.port());
+            case INVALID_AUTHORIZATION, UNKNOWN_DATABASE, INSUFFICIENT_PRIVILEGE ->
+                "PostgreSQL at %s:%s refuses the relay: %s".formatted(source.host(), source.port(), firstLine(failed));
+            default -> "database cannot be reached: " + firstLine(failed);
+        };
     }
 
     private Slot slot(Connection connection) throws SQLException {
@@ -93,11 +123,7 @@ final class SourceDatabase {
                 return;
             }
         }
-        var replication = new Properties();
-        replication.setProperty("replication", "database");
-        replication.setProperty("preferQueryMode", "simple");
-        replication.setProperty("assumeMinServerVersion", "17");
-        try (var connection = connect(replication);
+        try (var connection = connectForReplication();
                 var statement = connection.createStatement()) {
             statement.execute("ALTER_REPLICATION_SLOT %s (FAILOVER true)".formatted(source.slot()));
         }
@@ -115,7 +141,16 @@ final class SourceDatabase {
         return connect(new Properties());
     }
 
+    private Connection connectForReplication() throws SQLException {
+        var replication = new Properties();
+        replication.setProperty("replication", "database");
+        replication.setProperty("preferQueryMode", "simple");
+        replication.setProperty("assumeMinServerVersion", "10");
+        return connect(replication);
+    }
+
     private Connection connect(Properties properties) throws SQLException {
+        source.driverProperties().forEach(properties::putIfAbsent);
         properties.setProperty("user", source.user());
         properties.setProperty("password", source.password());
         properties.setProperty("connectTimeout", "3");

@@ -3,10 +3,17 @@ package io.highwater.relay.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.mock.env.MockEnvironment;
 
 class RelaySettingsTest {
     @Test
@@ -22,7 +29,16 @@ class RelaySettingsTest {
 
         assertThat(sources)
                 .containsExactly(new Source(
-                        "shop", "db", 5433, "shop", "relay", "relay", "outbox_shop", "outbox", "public.outbox_event"));
+                        "shop",
+                        "db",
+                        5433,
+                        "shop",
+                        "relay",
+                        "relay",
+                        Map.of(),
+                        "outbox_shop",
+                        "outbox",
+                        "public.outbox_event"));
     }
 
     @Test
@@ -38,7 +54,7 @@ class RelaySettingsTest {
                         "highwater.relay.sources.shop.table", "x.y"))
                 .enabledSources();
 
-        assertThat(sources).containsExactly(new Source("shop", "other", 1, "d", "u", "p", "s", "pub", "x.y"));
+        assertThat(sources).containsExactly(new Source("shop", "other", 1, "d", "u", "p", Map.of(), "s", "pub", "x.y"));
     }
 
     @Test
@@ -50,18 +66,86 @@ class RelaySettingsTest {
 
     @Test
     void aNameThatPostgresCannotUseForASlotIsRefused() {
-        var settings = bind(Map.of("highwater.relay.sources.my-shop.database", "shop"));
-
-        assertThatThrownBy(settings::enabledSources)
+        assertThatThrownBy(() -> bind(Map.of("highwater.relay.sources.my-shop.database", "shop")))
+                .rootCause()
                 .hasMessageContaining("highwater.relay.sources.my-shop.slot")
                 .hasMessageContaining("outbox_my-shop");
     }
 
     @Test
+    void aSourceWithoutUrlIsReadBesideTheShop() throws IOException {
+        var sources = withDefaults(Map.of("highwater.relay.sources.loyalty.database", "loyalty"));
+
+        assertThat(sources)
+                .extracting(Source::name)
+                .containsExactly("inventory", "loyalty", "notifications", "orders", "payments", "sagas");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"library", "orders"})
+    void aSourceWithUrlReplacesTheShop(String name) throws IOException {
+        var url = "jdbc:postgresql://db/books?sslmode=require&password=a%26b";
+
+        var sources = withDefaults(Map.of("highwater.relay.sources." + name + ".url", url));
+
+        var driver = Map.of("sslmode", "require");
+        assertThat(sources)
+                .containsExactly(new Source(
+                        name,
+                        "db",
+                        5432,
+                        "books",
+                        "relay",
+                        "a&b",
+                        driver,
+                        "outbox_" + name,
+                        "outbox",
+                        "public.outbox_event"));
+    }
+
+    @Test
+    void aSourceOfTheShopCanBeEnabledBesideOneWithUrl() throws IOException {
+        var sources = withDefaults(Map.of(
+                "highwater.relay.sources.library.url", "jdbc:postgresql://db/library",
+                "highwater.relay.sources.orders.enabled", "true"));
+
+        assertThat(sources).extracting(Source::name).containsExactly("library", "orders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "postgres://u:secret@db/library",
+                "jdbc:postgresql://u:secret@db/library",
+                "jdbc:postgresql://a,b/library",
+                "jdbc:postgresql://db:x/library",
+                "jdbc:postgresql://db"
+            })
+    void anUnusableUrlIsRefusedAndNotPrinted(String url) {
+        assertThatThrownBy(() -> bind(Map.of("highwater.relay.sources.library.url", url)))
+                .rootCause()
+                .hasMessage("highwater.relay.sources.library.url must be jdbc:postgresql://host:port/database, with one"
+                        + " host");
+    }
+
+    @Test
     void thePasswordIsNotPrinted() {
-        var source = new Source("shop", "db", 1, "d", "u", "secret", "s", "pub", "x.y");
+        var source = new Source("shop", "db", 1, "d", "u", "secret", Map.of(), "s", "pub", "x.y");
 
         assertThat(source.toString()).doesNotContain("secret");
+    }
+
+    /// On top of the relay's own `application.yml`.
+    private static List<Source> withDefaults(Map<String, String> properties) throws IOException {
+        var environment = new MockEnvironment();
+        properties.forEach(environment::setProperty);
+        new YamlPropertySourceLoader()
+                .load("defaults", new ClassPathResource("application.yml"))
+                .forEach(environment.getPropertySources()::addLast);
+        return Binder.get(environment)
+                .bindOrCreate("highwater.relay", RelaySettings.class)
+                .enabledSources();
     }
 
     private static RelaySettings bind(Map<String, String> properties) {

@@ -1,0 +1,62 @@
+package io.highwater.relay.source;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
+record Prerequisites(Source source, Connection connection) {
+    /// Debezium also ignores the case.
+    private static final String TABLE = " FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+            + " WHERE lower(n.nspname || '.' || c.relname) = lower(?)";
+
+    /// @param hasSlot whether the relay can continue in the write-ahead log; otherwise it starts by reading the table
+    Optional<String> firstMissing(boolean hasSlot) throws SQLException {
+        var table = source.table();
+        var publication = source.publication();
+        if (!exists("SELECT 1 WHERE current_setting('wal_level') = 'logical'")) {
+            return Optional.of("PostgreSQL runs without wal_level=logical; set it and restart the server");
+        }
+        if (!exists("SELECT 1" + TABLE, table)) {
+            return Optional.of("table %s does not exist in database %s; the application creates it at its first start"
+                    .formatted(table, source.database()));
+        }
+        if (!exists("SELECT 1 FROM pg_publication WHERE pubname = ?", publication)) {
+            return Optional.of(("publication %s does not exist; run CREATE PUBLICATION %s FOR TABLE %s"
+                            + " WITH (publish = 'insert', publish_via_partition_root = true)")
+                    .formatted(publication, publication, table));
+        }
+        if (!exists(
+                "SELECT 1 FROM pg_publication_tables JOIN pg_publication USING (pubname)"
+                        + " WHERE pubname = ? AND pubinsert AND lower(schemaname || '.' || tablename) = lower(?)",
+                publication,
+                table)) {
+            return Optional.of(("publication %s does not publish the inserts of table %s;"
+                            + " it needs that table, publish = 'insert' and publish_via_partition_root = true")
+                    .formatted(publication, table));
+        }
+        if (hasSlot) {
+            return Optional.empty();
+        }
+        if (!exists("SELECT 1" + TABLE + " AND has_schema_privilege(n.oid, 'USAGE')", table)) {
+            return Optional.of("role %s may not use the schema of table %s; run GRANT USAGE ON SCHEMA %s TO %s"
+                    .formatted(source.user(), table, table.substring(0, table.indexOf('.')), source.user()));
+        }
+        if (!exists("SELECT 1" + TABLE + " AND has_table_privilege(c.oid, 'SELECT')", table)) {
+            return Optional.of("role %s may not read table %s; run GRANT SELECT ON %s TO %s"
+                    .formatted(source.user(), table, table, source.user()));
+        }
+        return Optional.empty();
+    }
+
+    private boolean exists(String query, String... parameters) throws SQLException {
+        try (var statement = connection.prepareStatement(query)) {
+            for (var index = 0; index < parameters.length; index++) {
+                statement.setString(index + 1, parameters[index]);
+            }
+            try (var rows = statement.executeQuery()) {
+                return rows.next();
+            }
+        }
+    }
+}
