@@ -232,6 +232,11 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>highwater-test-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>

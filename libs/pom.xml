@@ -29,6 +29,7 @@
     <module>testing/apache-kafka-testing</module>
     <module>testing/highwater-testcontainers</module>
     <module>testing/platform-testing</module>
+    <module>testing/test-kit</module>
   </modules>
 
   <properties>

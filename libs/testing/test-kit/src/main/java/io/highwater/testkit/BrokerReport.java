@@ -1,0 +1,41 @@
+package io.highwater.testkit;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a failed assertion shows: the records of its topic, then whatever else may explain the failure.
+final class BrokerReport {
+    private static final int MAX_RECORDS_OF_THE_TOPIC = 20;
+    private static final int MAX_RECORDS_OF_ANOTHER = 3;
+
+    private BrokerReport() {}
+
+    static String of(EmbeddedBroker broker, String topic) {
+        var lines = new ArrayList<String>();
+        var topics = broker.running().topics();
+        if (topics.contains(topic)) {
+            lines.addAll(listing(topic, broker.published(topic).records(), MAX_RECORDS_OF_THE_TOPIC));
+        } else {
+            lines.add("Topic '%s' does not exist. Topics: %s".formatted(topic, topics));
+        }
+        for (var other : topics) {
+            var records = broker.published(other).records();
+            if (!other.equals(topic) && !records.isEmpty()) {
+                lines.addAll(listing(other, records, MAX_RECORDS_OF_ANOTHER));
+            }
+        }
+        broker.relays().forEach(relay -> lines.add("Relay: " + relay));
+        broker.faults().active().forEach(fault -> lines.add("Active fault: " + fault));
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    private static List<String> listing(String topic, List<PublishedRecord> records, int limit) {
+        var lines = new ArrayList<String>();
+        lines.add("Records of topic '%s' in this test: %s".formatted(topic, records.size()));
+        records.stream().limit(limit).forEach(record -> lines.add("  " + record));
+        if (records.size() > limit) {
+            lines.add("  and %s more".formatted(records.size() - limit));
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,55 @@
+package io.highwater.testkit;
+
+import io.highwater.testkit.bridge.RunningRelay;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/// The outbox relay in this JVM; see [EmbeddedBroker#startRelay(String, String, String)]. Thread-safe.
+public final class EmbeddedRelay implements AutoCloseable {
+    /// PostgreSQL creates a slot only when all open transactions have ended, and the first start loads Debezium.
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    private final RunningRelay relay;
+    private final Consumer<EmbeddedRelay> onClose;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    EmbeddedRelay(RunningRelay relay, Consumer<EmbeddedRelay> onClose) {
+        this.relay = relay;
+        this.onClose = onClose;
+    }
+
+    void awaitStart() {
+        if (!Patience.until(START_TIMEOUT, () -> relay.isStreaming() && relay.pendingRows() == 0)) {
+            var status = relay.status();
+            close();
+            throw new IllegalStateException(
+                    "The relay did not start within %s: %s".formatted(Patience.text(START_TIMEOUT), status));
+        }
+    }
+
+    /// Waits until every committed row of the outbox table is in its topic or in `outbox_quarantine`.
+    ///
+    /// @throws AssertionError after the timeout
+    public void awaitRelayed(Duration timeout) {
+        if (!Patience.until(timeout, () -> relay.pendingRows() == 0)) {
+            throw new AssertionError("%s rows of the outbox were not relayed within %s. Relay: %s"
+                    .formatted(relay.pendingRows(), Patience.text(timeout), relay.status()));
+        }
+    }
+
+    /// Stops the relay and drops its replication slot. Does nothing the second time.
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            onClose.accept(this);
+            relay.close();
+        }
+    }
+
+    /// Its state, what it waits for, and how many rows it has sent.
+    @Override
+    public String toString() {
+        return relay.status();
+    }
+}

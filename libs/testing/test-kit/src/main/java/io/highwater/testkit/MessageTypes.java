@@ -1,0 +1,20 @@
+package io.highwater.testkit;
+
+import io.highwater.contracts.MessageType;
+
+/// Reads `@MessageType`. Only a project that has message classes needs the annotation on its class path.
+final class MessageTypes {
+    private static final String ANNOTATION = "io.highwater.contracts.MessageType";
+
+    private MessageTypes() {}
+
+    /// @throws IllegalArgumentException if the class has none
+    static String of(Class<?> message) {
+        for (var annotation : message.getAnnotations()) {
+            if (annotation.annotationType().getName().equals(ANNOTATION)) {
+                return ((MessageType) annotation).value();
+            }
+        }
+        throw new IllegalArgumentException(message.getName() + " has no @MessageType");
+    }
+}

@@ -1,0 +1,166 @@
+package io.highwater.testkit;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// A selection of the committed records of one topic, and assertions on it.
+///
+/// ```java
+/// broker.published("loans").withKey("978-3").awaitTypes("BookLent.v1", "BookReturned.v1");
+/// ```
+///
+/// An assertion waits up to 30 s for the records that it expects. Then it waits until the relays have sent all
+/// committed outbox rows, so that a record too many is noticed. A failure is an [AssertionError] that shows what is
+/// there instead.
+///
+/// Immutable: the methods that select return a new selection.
+public final class Published {
+    private final EmbeddedBroker broker;
+    private final String topic;
+    private final Predicate<PublishedRecord> filter;
+    private final String description;
+    private final Duration timeout;
+
+    Published(EmbeddedBroker broker, String topic) {
+        this(broker, topic, _ -> true, "in topic '%s'".formatted(topic), Patience.DEFAULT);
+    }
+
+    private Published(
+            EmbeddedBroker broker,
+            String topic,
+            Predicate<PublishedRecord> filter,
+            String description,
+            Duration timeout) {
+        this.broker = broker;
+        this.topic = topic;
+        this.filter = filter;
+        this.description = description;
+        this.timeout = timeout;
+    }
+
+    /// Selects by key.
+    public Published withKey(String key) {
+        return matching("with key '%s'".formatted(key), record -> record.key().equals(key));
+    }
+
+    /// Selects by CloudEvents type.
+    public Published ofType(String type) {
+        return matching("of type '%s'".formatted(type), record -> record.type().equals(type));
+    }
+
+    /// Selects by the CloudEvents type in the `@MessageType` of a class.
+    public Published ofType(Class<?> message) {
+        return ofType(MessageTypes.of(message));
+    }
+
+    /// Selects by the value of a header.
+    public Published withHeader(String name, String value) {
+        return matching(
+                "with header %s='%s'".formatted(name, value),
+                record -> value.equals(record.headers().get(name)));
+    }
+
+    /// Selects by any condition.
+    ///
+    /// @param what says it in a failure's message, such as "for overdue books"
+    public Published matching(String what, Predicate<PublishedRecord> condition) {
+        return new Published(broker, topic, filter.and(condition), description + " " + what, timeout);
+    }
+
+    /// Waits so long instead of 30 s.
+    public Published within(Duration timeout) {
+        return new Published(broker, topic, filter, description, timeout);
+    }
+
+    /// The selected records now, by partition and offset. Waits for nothing.
+    public List<PublishedRecord> records() {
+        return broker.running().records(topic).stream()
+                .map(stored -> new PublishedRecord(stored, broker::payloadFormat))
+                .filter(filter)
+                .toList();
+    }
+
+    /// Asserts that there are exactly `count` records, and returns them by partition and offset.
+    public List<PublishedRecord> await(int count) {
+        return awaitExactly(count, count == 1 ? "1 record" : count + " records");
+    }
+
+    /// Asserts that there is exactly one record, and returns it.
+    public PublishedRecord awaitOne() {
+        return await(1).getFirst();
+    }
+
+    /// Asserts that there are `count` records or more, and returns them by partition and offset.
+    public List<PublishedRecord> awaitAtLeast(int count) {
+        return awaitAtLeast(count, "at least %s records".formatted(count));
+    }
+
+    /// Asserts that there are exactly these CloudEvents types, in this order, in one partition.
+    public List<PublishedRecord> awaitTypes(String... types) {
+        return awaitInOrder(
+                "types", List.of(types), (record, type) -> record.type().equals(type));
+    }
+
+    /// Asserts that there are exactly these values, in this order, in one partition.
+    public List<PublishedRecord> awaitValues(String... values) {
+        return awaitInOrder(
+                "values", List.of(values), (record, value) -> record.value().equals(value));
+    }
+
+    /// Asserts that there are exactly these messages, in this order, in one partition. Each record must have the
+    /// `@MessageType` of its message, and a payload that equals it.
+    public List<PublishedRecord> awaitMessages(Object... messages) {
+        return awaitInOrder(
+                "messages",
+                List.of(messages),
+                (record, message) -> record.type().equals(MessageTypes.of(message.getClass()))
+                        && message.equals(record.payload(message.getClass())));
+    }
+
+    /// Asserts that there is no record. It waits for the relays, but cannot know of a record that a producer of the
+    /// application has yet to send.
+    public void assertNone() {
+        var _ = awaitExactly(0, "no record");
+    }
+
+    private <T> List<PublishedRecord> awaitInOrder(
+            String kind, List<T> expected, BiPredicate<PublishedRecord, T> matches) {
+        var expectation = "the %s %s".formatted(kind, expected);
+        var found = awaitExactly(expected.size(), expectation);
+        if (found.stream().map(PublishedRecord::partition).distinct().count() > 1) {
+            throw failure(expectation, "several partitions have no common order; select one key");
+        }
+        var mismatch = IntStream.range(0, found.size())
+                .filter(index -> !matches.test(found.get(index), expected.get(index)))
+                .findFirst();
+        if (mismatch.isPresent()) {
+            throw failure(expectation, "record %s differs".formatted(mismatch.getAsInt() + 1));
+        }
+        return found;
+    }
+
+    private List<PublishedRecord> awaitExactly(int count, String expectation) {
+        var _ = awaitAtLeast(count, expectation);
+        broker.awaitRelays(timeout);
+        var found = records();
+        if (found.size() != count) {
+            throw failure(expectation, "found " + found.size());
+        }
+        return found;
+    }
+
+    private List<PublishedRecord> awaitAtLeast(int count, String expectation) {
+        if (!Patience.until(timeout, () -> records().size() >= count)) {
+            throw failure(expectation, "found %s within %s".formatted(records().size(), Patience.text(timeout)));
+        }
+        return records();
+    }
+
+    private AssertionError failure(String expectation, String finding) {
+        return new AssertionError("Expected %s %s, but %s.%n%s"
+                .formatted(expectation, description, finding, BrokerReport.of(broker, topic)));
+    }
+}

@@ -1,0 +1,113 @@
+package io.highwater.testkit.isolated;
+
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Relays;
+import io.highwater.relay.source.SourceDatabase;
+import io.highwater.relay.source.SourceStatus;
+import io.highwater.testkit.bridge.RunningRelay;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/// The relay's own [Relays] with one source and a replication slot of its own, without the Spring application.
+final class IsolatedRelay implements RunningRelay {
+    private static final Logger LOG = LoggerFactory.getLogger(IsolatedRelay.class);
+
+    private final String id = UUID.randomUUID().toString().substring(0, 8);
+    private final String source = "test" + id;
+    private final String slot = OutboxTable.SLOT_PREFIX + id;
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+    private final Set<String> relayedIds = new HashSet<>();
+    private final OutboxTable outbox;
+    private final KitClients clients;
+    private final RelaySettings settings;
+    private final Relays relays;
+
+    /// Takes over the duty to close `outbox`.
+    IsolatedRelay(OutboxTable outbox, KitClients clients, Path folder) {
+        this.outbox = outbox;
+        this.clients = clients;
+        try {
+            settings = settings(folder);
+            new SourceDatabase(settings.enabledSources().getFirst()).obstacle().ifPresent(obstacle -> {
+                throw new IllegalStateException("The relay cannot start: " + obstacle);
+            });
+            outbox.dropUnusedSlots();
+        } catch (RuntimeException failed) {
+            outbox.close();
+            throw failed;
+        }
+        relays = new Relays(settings, new SimpleMeterRegistry());
+        relays.start();
+    }
+
+    private RelaySettings settings(Path folder) {
+        var values = new HashMap<String, String>();
+        values.put("relay.bootstrap-servers", clients.bootstrapServers());
+        values.put("relay.data-directory", folder.toString());
+        // A test that forgot a topic is told so before its assertion times out.
+        values.put("relay.topic-patience", "5s");
+        values.put("relay.sources.%s.slot".formatted(source), slot);
+        outbox.sourceSettings().forEach((key, value) -> values.put("relay.sources." + source + "." + key, value));
+        return new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("relay", RelaySettings.class);
+    }
+
+    @Override
+    public boolean isStreaming() {
+        return sourceStatus().isStreaming();
+    }
+
+    @Override
+    public synchronized int pendingRows() {
+        var pending = outbox.topicsById();
+        pending.keySet().removeAll(relayedIds);
+        if (!pending.isEmpty()) {
+            Set.copyOf(pending.values()).forEach(topic -> noteIds(topic, "ce_id"));
+            noteIds(settings.quarantineTopic(), "hw_column_id");
+            pending.keySet().removeAll(relayedIds);
+        }
+        return pending.size();
+    }
+
+    private void noteIds(String topic, String header) {
+        clients.readOn(topic, nextOffsets)
+                .forEach(record -> relayedIds.add(record.headers().getOrDefault(header, "")));
+    }
+
+    @Override
+    public String status() {
+        var status = sourceStatus();
+        var rows = "%s rows sent, %s quarantined".formatted(status.sent(), status.quarantined());
+        return Stream.of(status.state(), status.detail(), status.waiting(), rows)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("; "));
+    }
+
+    private SourceStatus sourceStatus() {
+        return relays.status(source).orElseThrow();
+    }
+
+    @Override
+    public synchronized void close() {
+        relays.stop();
+        try (outbox) {
+            outbox.release(slot);
+            outbox.dropUnusedSlots();
+        } catch (IllegalStateException failed) {
+            // Usual when the JVM ends: the database of the tests is stopped at the same time.
+            LOG.atInfo().addKeyValue("slot", slot).addKeyValue("error", failed).log("the slot was not dropped");
+        }
+    }
+}

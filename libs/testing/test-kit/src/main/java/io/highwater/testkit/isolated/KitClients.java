@@ -1,0 +1,173 @@
+package io.highwater.testkit.isolated;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.testkit.bridge.StoredRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
+
+/// The kit's own Kafka clients. Each is made when it is first needed. Thread-safe.
+final class KitClients {
+    /// By which the [FaultInjector] lets them pass.
+    static final String CLIENT_ID = "highwater-test-kit";
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
+    private final String bootstrapServers;
+    private @Nullable KafkaConsumer<byte[], byte[]> consumer;
+    private @Nullable KafkaProducer<String, byte[]> producer;
+
+    KitClients(String bootstrapServers) {
+        this.bootstrapServers = bootstrapServers;
+    }
+
+    String bootstrapServers() {
+        return bootstrapServers;
+    }
+
+    void createTopic(String topic, int partitions) {
+        try (var admin = Admin.create(settings())) {
+            var created = admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1)));
+            await(created.all(), "create the topic " + topic);
+        } catch (IllegalStateException failed) {
+            if (!(failed.getCause() instanceof TopicExistsException)) {
+                throw failed;
+            }
+        }
+    }
+
+    synchronized void send(String topic, String key, byte[] value, Map<String, String> headers) {
+        if (producer == null) {
+            var settings = settings();
+            settings.put("linger.ms", "0");
+            producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
+        }
+        var record = new ProducerRecord<>(topic, key, value);
+        headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
+        await(producer.send(record), "send to the topic " + topic);
+    }
+
+    synchronized List<TopicPartition> partitions() {
+        return consumer().listTopics().values().stream()
+                .flatMap(List::stream)
+                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+                .toList();
+    }
+
+    /// The last stable offset of every partition.
+    synchronized Map<TopicPartition, Long> endOffsets() {
+        return consumer().endOffsets(partitions());
+    }
+
+    /// Reads the committed records of a topic from `nextOffsets` to its present end, and advances `nextOffsets`.
+    synchronized List<StoredRecord> readOn(String topic, Map<TopicPartition, Long> nextOffsets) {
+        var partitions = partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .toList();
+        var records = new ArrayList<StoredRecord>();
+        consumer().endOffsets(partitions).forEach((partition, end) -> {
+            long next = nextOffsets.getOrDefault(partition, 0L);
+            if (next != end) {
+                // Beyond the end if the topic was deleted and created again.
+                read(partition, next > end ? 0 : next, end, records);
+                nextOffsets.put(partition, end);
+            }
+        });
+        return records;
+    }
+
+    private void read(TopicPartition partition, long from, long end, List<StoredRecord> records) {
+        var reader = consumer();
+        reader.assign(List.of(partition));
+        reader.seek(partition, from);
+        long beganNs = System.nanoTime();
+        while (reader.position(partition) < end) {
+            if (System.nanoTime() - beganNs > READ_TIMEOUT.toNanos()) {
+                throw new IllegalStateException("The test kit cannot read %s to offset %s".formatted(partition, end));
+            }
+            for (var record : reader.poll(Duration.ofMillis(100))) {
+                if (record.offset() < end) {
+                    records.add(stored(record));
+                }
+            }
+        }
+    }
+
+    private static StoredRecord stored(ConsumerRecord<byte[], byte[]> record) {
+        var headers = new LinkedHashMap<String, String>();
+        for (var header : record.headers()) {
+            headers.put(header.key(), header.value() == null ? "" : new String(header.value(), UTF_8));
+        }
+        return new StoredRecord(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                Instant.ofEpochMilli(record.timestamp()),
+                record.key(),
+                record.value(),
+                Collections.unmodifiableMap(headers));
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer() {
+        if (consumer == null) {
+            var settings = settings();
+            settings.put("isolation.level", "read_committed");
+            settings.put("auto.offset.reset", "earliest");
+            settings.put("allow.auto.create.topics", "false");
+            // The consumer fetches ahead, and its next request waits behind that fetch.
+            settings.put("fetch.max.wait.ms", "0");
+            consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        }
+        return consumer;
+    }
+
+    private Map<String, Object> settings() {
+        return new HashMap<>(Map.of(
+                "bootstrap.servers", bootstrapServers,
+                "client.id", CLIENT_ID,
+                "retry.backoff.ms", "5",
+                "metric.reporters", "",
+                "enable.metrics.push", "false"));
+    }
+
+    private static void await(Future<?> result, String action) {
+        try {
+            result.get();
+        } catch (ExecutionException failed) {
+            var cause = failed.getCause() == null ? failed : failed.getCause();
+            throw new IllegalStateException("Cannot %s: %s".formatted(action, cause.getMessage()), cause);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Cannot %s: interrupted".formatted(action), interrupted);
+        }
+    }
+
+    synchronized void close() {
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
+        if (consumer != null) {
+            consumer.close();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.highwater.testkit.isolated;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.postgresql.Driver;
+
+/// The outbox of the database under test. The kit only reads it.
+///
+/// Thread-safety: none.
+final class OutboxTable implements AutoCloseable {
+    /// Of the replication slots that the kit makes.
+    static final String SLOT_PREFIX = "highwater_test_kit_";
+
+    private final String jdbcUrl;
+    private final String user;
+    private final String password;
+    private final Connection connection;
+
+    OutboxTable(String jdbcUrl, String user, String password) {
+        this.jdbcUrl = jdbcUrl;
+        this.user = user;
+        this.password = password;
+        var login = new Properties();
+        login.setProperty("user", user);
+        login.setProperty("password", password);
+        try {
+            var opened = new Driver().connect(jdbcUrl, login);
+            if (opened == null) {
+                throw new IllegalStateException("The relay needs a URL that starts with jdbc:postgresql:");
+            }
+            connection = opened;
+        } catch (SQLException failed) {
+            throw new IllegalStateException(
+                    "The relay cannot connect to the database as '%s': %s".formatted(user, failed.getMessage()),
+                    failed);
+        }
+    }
+
+    /// The relay's settings for this database, without their prefix.
+    Map<String, String> sourceSettings() {
+        return Map.of("url", jdbcUrl, "user", user, "password", password, "table", name());
+    }
+
+    /// The table may be in any schema; the publication tells which.
+    private String name() {
+        var tables = query("SELECT schemaname || '.' || tablename, '' FROM pg_publication_tables"
+                + " WHERE pubname = 'outbox' AND tablename = 'outbox_event'");
+        return tables.keySet().stream().findFirst().orElse("public.outbox_event");
+    }
+
+    /// The topic of every committed row, by the row's id.
+    Map<String, String> topicsById() {
+        return query("SELECT id, coalesce(topic, '') FROM " + name());
+    }
+
+    /// Drops the kit's slots of this database that no relay reads. That includes those of a JVM that was killed, which
+    /// would keep the write-ahead log for ever.
+    void dropUnusedSlots() {
+        query("SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+                + " WHERE database = current_database() AND NOT active AND starts_with(slot_name, '%s')"
+                        .formatted(SLOT_PREFIX));
+    }
+
+    /// Ends the server process that may still hold the slot of a relay that has stopped.
+    void release(String slot) {
+        query("SELECT slot_name, pg_terminate_backend(active_pid, 5000) FROM pg_replication_slots"
+                + " WHERE active AND slot_name = '%s'".formatted(slot));
+    }
+
+    private Map<String, String> query(String twoColumns) {
+        try (var statement = connection.createStatement();
+                var rows = statement.executeQuery(twoColumns)) {
+            var found = new LinkedHashMap<String, String>();
+            while (rows.next()) {
+                found.put(rows.getString(1), rows.getString(2));
+            }
+            return found;
+        } catch (SQLException failed) {
+            throw new IllegalStateException("The test kit cannot query the database: " + failed.getMessage(), failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException failed) {
+            throw new IllegalStateException("The test kit cannot close its connection: " + failed.getMessage(), failed);
+        }
+    }
+}

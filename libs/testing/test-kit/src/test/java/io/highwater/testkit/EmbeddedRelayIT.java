@@ -1,0 +1,84 @@
+package io.highwater.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.testing.Postgres;
+import io.highwater.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+@HighwaterTest(topics = "loans")
+class EmbeddedRelayIT {
+    private static final String URL = TestDatabase.jdbcUrl("postgres");
+
+    /// One story, because each start of a relay takes seconds.
+    @Test
+    void eachMissingPrerequisiteIsOneSentenceAndThenRowsAreRelayedOnce(EmbeddedBroker broker) throws SQLException {
+        var login = new PGSimpleDataSource();
+        login.setURL(URL);
+        login.setUser("courier");
+        login.setPassword("secret");
+        execute("CREATE ROLE courier LOGIN PASSWORD 'secret'");
+        assertRefused(broker, login, "table public.outbox_event does not exist in database postgres");
+        execute("""
+            CREATE TABLE outbox_event (
+                id uuid DEFAULT gen_random_uuid(), topic text, message_key text DEFAULT 'dune', type text,
+                source text DEFAULT '/library', payload text DEFAULT '{}',
+                created_at timestamptz DEFAULT clock_timestamp(), PRIMARY KEY (created_at, id))
+                PARTITION BY RANGE (created_at);
+            CREATE TABLE outbox_event_default PARTITION OF outbox_event DEFAULT;
+            INSERT INTO outbox_event (topic, type) VALUES ('loans', 'BookBought.v1')
+            """);
+        assertRefused(broker, login, "publication outbox does not exist; run CREATE PUBLICATION outbox FOR TABLE");
+        execute("CREATE PUBLICATION outbox FOR TABLE outbox_event");
+        assertRefused(broker, login, "publication outbox does not publish the inserts of table public.outbox_event");
+        execute("ALTER PUBLICATION outbox SET (publish_via_partition_root = true)");
+        assertRefused(broker, login, "run GRANT SELECT ON public.outbox_event TO courier");
+        execute("GRANT SELECT ON outbox_event TO courier");
+        assertRefused(broker, login, "run ALTER ROLE courier REPLICATION");
+        execute("ALTER ROLE courier REPLICATION");
+
+        try (var _ = broker.startRelay(login)) {
+            var loans = broker.published("loans");
+            assertThat(loans.records()).extracting(PublishedRecord::type).containsExactly("BookBought.v1");
+            broker.reset();
+
+            var fault = broker.faults().onApi("EndTxn").times(1).loseResponse();
+            execute("INSERT INTO outbox_event (topic, type) VALUES ('loans', 'BookLent.v1')");
+            loans.awaitTypes("BookLent.v1");
+            fault.awaitHits(1);
+
+            execute("INSERT INTO outbox_event (topic, type) VALUES ('loans', 'BookLost.v1'), ('no topic', 'Odd.v1')");
+            assertThatThrownBy(loans.ofType("BookLost.v1")::assertNone)
+                    .as("a row that is committed counts, even if it is not relayed yet")
+                    .hasMessageContaining("but found 1")
+                    .hasMessageContaining("hw_reason=INVALID_TOPIC");
+        }
+
+        try (var connection = connect();
+                var slots = connection.createStatement().executeQuery("SELECT * FROM pg_replication_slots")) {
+            assertThat(slots.next()).as("a slot is left").isFalse();
+        }
+    }
+
+    private static void assertRefused(EmbeddedBroker broker, PGSimpleDataSource login, String reason) {
+        assertThatThrownBy(() -> broker.startRelay(login))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining(reason);
+    }
+
+    private static void execute(String sql) throws SQLException {
+        try (var connection = connect();
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static Connection connect() throws SQLException {
+        return DriverManager.getConnection(URL, Postgres.SUPERUSER, Postgres.SUPERUSER);
+    }
+}
