@@ -59,8 +59,7 @@ public record RelaySettings(
     /// @param enabled whether it is read. By default it is, unless it is built in and another source has a `url`
     /// @param builtIn marks the shop's sources in the relay's own `application.yml`
     /// @param url     a JDBC URL with one host. It replaces `host`, `port` and `database`, and its parameters, such
-    as
-    ///                `sslmode`, go to the driver
+    ///                as `sslmode`, go to the driver
     public record SourceSettings(
             @Nullable Boolean enabled,
             @DefaultValue("false") boolean builtIn,
