@@ -116,7 +116,7 @@ class OwnControllerIT {
             ask(CONTROLLER, ApiKey.VOTE, 0, vote(Integer.MAX_VALUE, CONTROLLER));
         }
 
-        // A broker that takes long to find the new leader is fenced meanwhile, and comes back.
+        // The controller waits for the leader that was named, and the brokers look for the next one.
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .untilAsserted(() -> admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 2)))

@@ -29,7 +29,7 @@ public final class Raft {
     private final RandomGenerator random;
     private List<RaftEffect> effects = new ArrayList<>();
     private Election election;
-    /// The newest epoch in which this replica led or was answered by the leader.
+    /// The newest epoch in which this replica led or was answered by the leader, plus those that it has skipped since.
     private int ledEpoch;
     /// How often an observer has given up a leader since then, without an answer from it.
     private int givenUp;
@@ -408,6 +408,8 @@ public final class Raft {
     private void learn(int epoch, OptionalInt leaderId, long nowMs) {
         if (epoch > election.epoch()) {
             endLeadership(epoch, leaderId);
+            // Skipped epochs do not show that elections are slow. Any client of the listener can name a far one.
+            ledEpoch += epoch - election.epoch() - 1;
             elect(Election.of(epoch));
             role = new Role.Unattached(nowMs + electionTimeoutMs());
         }
