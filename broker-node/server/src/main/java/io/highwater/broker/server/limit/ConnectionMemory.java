@@ -3,6 +3,7 @@ package io.highwater.broker.server.limit;
 import io.highwater.broker.core.limit.Usage;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// largest connection of the user that holds most is closed. So a modest client notices nothing, also where all clients
 /// are the same user.
 ///
+/// The requests of a closed connection may hold memory for a while. That counts for its user, whose next connections
+/// are refused first.
+///
 /// Thread-safety: any thread. A connection that holds only a few KiB takes no lock but its own.
 public final class ConnectionMemory {
     /// What each connection may hold without being counted. The number of connections is bounded.
@@ -27,9 +31,13 @@ public final class ConnectionMemory {
     private final long capacity;
     private final Usage usage;
     private final Set<Account> accounts = new LinkedHashSet<>();
+
+    /// By owner, with what its closed connections still hold.
+    private final Map<String, Long> held = new HashMap<>();
+
     private volatile long used;
 
-    /// @param capacity in bytes. A quarter more may be held while closed connections give their memory back
+    /// @param capacity in bytes. Half as much again may be held while closed connections give their memory back
     public ConnectionMemory(long capacity, Usage usage) {
         this.capacity = capacity;
         this.usage = usage;
@@ -54,16 +62,29 @@ public final class ConnectionMemory {
         long growth = bytes - account.booked;
         account.booked = bytes;
         used = used + growth;
+        held.compute(account.owner, (_, before) -> sumOrNull(before, growth));
         usage.changed(growth);
         if (growth <= 0 || used <= capacity) {
             return true;
         }
         makeRoom();
-        boolean fits = used <= capacity + capacity / (bytes <= MODEST_BYTES ? 4 : 8);
-        if (!fits && !account.isCutOff) {
+        if (used > capacity + overdraft(account) && !account.isCutOff) {
             cutOff(account);
         }
         return !account.isCutOff;
+    }
+
+    private static @Nullable Long sumOrNull(@Nullable Long before, long growth) {
+        long sum = before == null ? growth : before + growth;
+        return sum == 0 ? null : sum;
+    }
+
+    /// How far the capacity may be exceeded for a connection. A user that holds much cannot reach the last quarter.
+    private long overdraft(Account account) {
+        if (held.getOrDefault(account.owner, 0L) <= capacity / 4) {
+            return capacity / 2;
+        }
+        return capacity / (account.booked <= MODEST_BYTES ? 4 : 8);
     }
 
     private void makeRoom() {

@@ -38,6 +38,21 @@ class ConnectionMemoryTest {
     }
 
     @Test
+    void whatTheClosedConnectionsOfOneUserStillHoldClosesNoneOfAnother() {
+        for (int number = 0; number < 100; number++) {
+            var parked = open("greedy", "greedy");
+            if (!parked.add(60 * KIB)) {
+                parked.add(-60 * KIB);
+            }
+            parked.close();
+        }
+
+        assertThat(open("shop", "modest").add(60 * KIB)).isTrue();
+        assertThat(open("node", "follower").add(150 * KIB)).isTrue();
+        assertThat(closed).containsOnly("greedy");
+    }
+
+    @Test
     void aConnectionThatHoldsMuchWaitsWhenHalfIsUsed() {
         var busy = open("shop", "busy");
         busy.add(100 * KIB);
