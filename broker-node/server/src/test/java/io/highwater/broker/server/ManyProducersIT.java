@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A client that begins a new idempotent producer for each message, in many partitions.
 class ManyProducersIT {
     private static final String TOPIC = "many";
+    private static final TopicPartition QUIET = new TopicPartition("quiet", 0);
     private static final int PARTITIONS = 50;
     private static final int ROUNDS = 20;
     private static final int LIMIT = 200;
@@ -47,9 +48,11 @@ class ManyProducersIT {
                         directory, Map.of("highwater.max.producers.per.broker", Integer.toString(LIMIT)));
                 var admin = broker.admin();
                 var early = broker.producer(Map.of("linger.ms", 0))) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1)))
+            admin.createTopics(List.of(
+                            new NewTopic(TOPIC, PARTITIONS, (short) 1), new NewTopic(QUIET.topic(), 1, (short) 1)))
                     .all()
                     .get();
+            early.send(new ProducerRecord<>(QUIET.topic(), "elsewhere")).get();
             early.send(new ProducerRecord<>(TOPIC, 0, null, "first")).get();
             long earlyId = producers(admin).iterator().next();
 
@@ -59,6 +62,12 @@ class ManyProducersIT {
             assertThat(producers(admin))
                     .contains(FIRST_ID + PARTITIONS * ROUNDS - 1)
                     .doesNotContain(earlyId);
+            assertThat(admin.describeProducers(List.of(QUIET))
+                            .partitionResult(QUIET)
+                            .get()
+                            .activeProducers())
+                    .as("the producers of another topic")
+                    .hasSize(1);
             assertThat(early.send(new ProducerRecord<>(TOPIC, 0, null, "second"))
                             .get()
                             .offset())

@@ -1,16 +1,24 @@
 package io.highwater.broker.server.runtime.partition;
 
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Bounds how many idempotent producers the partitions of a node remember together: a client may begin a new one for
 /// each message. Beyond the limit, those that were silent longest are forgotten, as if they had expired: a partition
-/// takes any sequence from a producer that it does not know.
+/// takes any sequence from a producer that it does not know. Only the topics with the most producers lose some, so a
+/// client cannot make the node forget the producers of a topic that it may not write to.
 ///
 /// Thread-safety: any thread.
 final class ProducerBudget {
@@ -39,7 +47,11 @@ final class ProducerBudget {
 
     private void makeRoom() {
         partitions
-                .askAll(home, partition -> partition.producerActivity().toArray())
+                .askAll(
+                        home,
+                        partition -> Map.entry(
+                                partition.id().topic(),
+                                partition.producerActivity().toArray()))
                 .thenCompose(this::forgetOldest)
                 .whenComplete((forgotten, _) -> {
                     makingRoom.set(false);
@@ -50,14 +62,44 @@ final class ProducerBudget {
                 });
     }
 
-    private CompletionStage<Integer> forgetOldest(List<long[]> activity) {
-        long[] times = activity.stream().flatMapToLong(LongStream::of).sorted().toArray();
-        if (times.length <= limit) {
+    /// @param activity for each partition its topic, and when each of its producers was last active
+    private CompletionStage<Integer> forgetOldest(List<Map.Entry<String, long[]>> activity) {
+        Map<String, long[]> byTopic = activity.stream()
+                .collect(groupingBy(
+                        Map.Entry::getKey,
+                        mapping(Map.Entry::getValue, collectingAndThen(toList(), ProducerBudget::sorted))));
+        int[] counts = byTopic.values().stream()
+                .mapToInt(times -> times.length)
+                .sorted()
+                .toArray();
+        if (IntStream.of(counts).sum() <= limit) {
             return CompletableFuture.completedFuture(0);
         }
-        long newestToGo = times[Math.min(times.length - limit + room, times.length) - 1];
+        int share = share(counts, limit - room);
         return partitions
-                .askAll(home, partition -> partition.forgetProducers(newestToGo, 0))
-                .thenApply(counts -> counts.stream().mapToInt(Integer::intValue).sum());
+                .askAll(home, partition -> {
+                    long[] times = byTopic.get(partition.id().topic());
+                    return times == null || times.length <= share
+                            ? 0
+                            : partition.forgetProducers(times[times.length - share - 1], 0);
+                })
+                .thenApply(forgotten ->
+                        forgotten.stream().mapToInt(Integer::intValue).sum());
+    }
+
+    private static long[] sorted(List<long[]> times) {
+        return times.stream().flatMapToLong(LongStream::of).sorted().toArray();
+    }
+
+    /// How many producers each topic may keep, so that `total` stay. What small topics leave goes to the others.
+    ///
+    /// @param counts of each topic, in rising order; together more than `total`
+    private static int share(int[] counts, int total) {
+        int left = total;
+        int index = 0;
+        while (counts[index] <= left / (counts.length - index)) {
+            left -= counts[index++];
+        }
+        return left / (counts.length - index);
     }
 }
