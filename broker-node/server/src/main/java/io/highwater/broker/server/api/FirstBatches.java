@@ -69,13 +69,22 @@ final class FirstBatches {
     /// before. A producer that the log knows has begun under another leader.
     @Nullable
     AppendOutcome refuse(Partition partition, Producer producer) {
-        if (refused.isEmpty() || !refused.containsKey(producer) || partition.knowsProducer(producer.id())) {
+        if (refused.isEmpty()
+                || !awaitsFirst(producer, partition.shard().monotonicMs())
+                || partition.knowsProducer(producer.id())) {
             return null;
         }
         return AppendOutcome.failed(
                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                 "Producer %s has to send its first batch for %s again before this one"
                         .formatted(producer.id(), partition.id()));
+    }
+
+    /// Whether the first batch of the producer was refused lately.
+    boolean awaitsFirst(Producer producer, long nowMs) {
+        forgetOld(nowMs);
+        Refusal refusal = refused.get(producer);
+        return refusal != null && nowMs - refusal.atMs() <= REMEMBERED_MS;
     }
 
     /// Remembers whether a first batch was refused.
