@@ -28,6 +28,7 @@ class EveryVersionIT {
     private static final String MESSAGES = "io.highwater.broker.protocol.message.";
     private static final String TOPIC = "versions";
     private static final short FIRST_PRODUCE_VERSION = 3;
+    private static final short FIRST_METADATA_BY_ID = 10;
     private static final short FIRST_FETCH_BY_ID = 13;
 
     @TempDir
@@ -95,6 +96,12 @@ class EveryVersionIT {
     private static Message request(ApiKey key, short version) throws ReflectiveOperationException {
         return switch (key) {
             case PRODUCE -> ((io.highwater.broker.protocol.message.ProduceRequest) empty(key)).acks((short) 1);
+            case METADATA -> {
+                // The answer for an unknown id has no name, which only later versions can leave out.
+                var topic = new MetadataRequest.MetadataRequestTopic().name(TOPIC);
+                yield new MetadataRequest()
+                        .topics(List.of(version >= FIRST_METADATA_BY_ID ? topic.topicId(new Uuid(7, 7)) : topic));
+            }
             case LIST_OFFSETS -> {
                 var topic = new ListOffsetsRequest.ListOffsetsTopic().name(TOPIC);
                 topic.partitions()
