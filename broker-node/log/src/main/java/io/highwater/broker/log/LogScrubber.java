@@ -1,13 +1,13 @@
 package io.highwater.broker.log;
 
+import io.highwater.broker.log.epoch.EpochCheckpoint;
 import io.highwater.broker.log.segment.DamagedRange;
 import io.highwater.broker.log.segment.Segment;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
-/// Finds damage in the segments of one log and in their indexes. Each is read by a [ScrubTask] on another thread.
+/// Finds damage in the segments of one log, in their indexes and in its leader epochs. Each is read by a
+/// [ScrubTask] on another thread.
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogScrubber {
@@ -40,17 +40,16 @@ public final class LogScrubber {
     }
 
     private ScrubTask task(Segment segment, long end, boolean isActive) {
-        var paths = segment.indexPaths();
+        var indexes = segment.storedIndexes();
         var aborted = List.copyOf(segment.transactionIndex().entries());
-        var disk = log.disk();
-        Function<Path, byte[]> content = path -> disk.exists(path) ? disk.readAll(path) : new byte[0];
         return new ScrubTask(
                 segment.batches().retain(),
                 new ScrubTask.Subject(segment, segment.size(), end, isActive, log.cuts()),
+                new EpochCheck(log.epochs().copy(), segment.baseOffset()),
                 () -> new IndexCheck(
                         segment.baseOffset(),
-                        content.apply(paths.getFirst()),
-                        content.apply(paths.getLast()),
+                        indexes.getFirst().get(),
+                        indexes.getLast().get(),
                         aborted));
     }
 
@@ -65,19 +64,53 @@ public final class LogScrubber {
             return List.of();
         }
         if (task.damage().isEmpty()) {
-            task.indexes()
-                    .ifPresent(
-                            indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
+            judge(task);
         } else if (subject.isActive()) {
-            var first = task.damage().getFirst();
-            log.disk()
-                    .reportDamage(
-                            segment.batches().path(),
-                            "at position %s: %s. It is repaired from another replica once the segment is sealed"
-                                    .formatted(first.position(), first.reason()));
+            report(task, ". It is repaired from another replica once the segment is sealed");
             return List.of();
         }
         return segment.batches().markDamaged(task.file(), task.damage());
+    }
+
+    /// Reads the whole log at once, builds wrong indexes anew, and reports all that it finds to the disk. For a small
+    /// log that no other replica repairs. Blocking; before any shard has the log.
+    public void verify() {
+        var segments = log.segments();
+        for (var i = 0; i < segments.count(); i++) {
+            var isActive = i == segments.count() - 1;
+            var end = isActive ? log.nextOffset() : segments.get(i + 1).baseOffset();
+            try (var task = task(segments.get(i), end, isActive)) {
+                task.step(Integer.MAX_VALUE);
+                if (task.damage().isEmpty()) {
+                    judge(task);
+                } else {
+                    report(task, "");
+                }
+            }
+        }
+    }
+
+    private void report(ScrubTask task, String outlook) {
+        var first = task.damage().getFirst();
+        log.disk()
+                .reportDamage(
+                        task.subject().segment().batches().path(),
+                        "at position %s: %s%s".formatted(first.position(), first.reason(), outlook));
+    }
+
+    /// The batches are whole.
+    private void judge(ScrubTask task) {
+        var subject = task.subject();
+        var segment = subject.segment();
+        task.indexes()
+                .ifPresent(indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
+        task.epochs()
+                .contradiction()
+                .ifPresent(difference -> log.disk()
+                        .reportDamage(
+                                log.directory().resolve(EpochCheckpoint.FILE_NAME),
+                                "%s. This file or the batch is wrong; the records are whole and are served"
+                                        .formatted(difference)));
     }
 
     private void judge(Segment segment, IndexCheck indexes, boolean hasGrown) {

@@ -30,6 +30,7 @@ public final class ScrubTask implements AutoCloseable {
     private @Nullable DamagedRange behindGap;
 
     private final Subject subject;
+    private final EpochCheck epochs;
     private final Supplier<IndexCheck> indexFiles;
 
     /// Null before the first step, and when the files went away with their segment.
@@ -42,9 +43,10 @@ public final class ScrubTask implements AutoCloseable {
     record Subject(Segment segment, int size, long nextOffset, boolean isActive, long cuts) {}
 
     /// @param indexFiles reads them; blocking
-    ScrubTask(SegmentFile file, Subject subject, Supplier<IndexCheck> indexFiles) {
+    ScrubTask(SegmentFile file, Subject subject, EpochCheck epochs, Supplier<IndexCheck> indexFiles) {
         this.file = file;
         this.subject = subject;
+        this.epochs = epochs;
         this.indexFiles = indexFiles;
         this.baseOffset = subject.segment().baseOffset();
         this.nextBaseOffset = subject.nextOffset();
@@ -79,6 +81,9 @@ public final class ScrubTask implements AutoCloseable {
         } catch (CorruptBatchException e) {
             damage.add(new DamagedRange(position, size, expectedOffset, String.valueOf(e.getMessage())));
             position = size;
+        }
+        if (position == size) {
+            epochs.end(nextBaseOffset).ifPresent(damage::add);
         }
         return position - from;
     }
@@ -115,6 +120,7 @@ public final class ScrubTask implements AutoCloseable {
                     scanner, "offset %s, expected %s".formatted(scanner.batch().baseOffset(), expectedOffset));
         }
         expectedOffset = scanner.batch().nextOffset();
+        epochs.next(scanner).ifPresent(damage::add);
         if (indexes != null) {
             checkIndexes(indexes, scanner);
         }
@@ -148,6 +154,10 @@ public final class ScrubTask implements AutoCloseable {
 
     Subject subject() {
         return subject;
+    }
+
+    EpochCheck epochs() {
+        return epochs;
     }
 
     Optional<IndexCheck> indexes() {

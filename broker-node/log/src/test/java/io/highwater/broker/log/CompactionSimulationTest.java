@@ -125,6 +125,7 @@ class CompactionSimulationTest {
             var log = fixture.open(new LogState(0, checkpointed, false));
             forgetLost(log.nextOffset());
             check(log);
+            fixture.scrubFindsNothing(log);
             return log;
         }
 
@@ -218,7 +219,9 @@ class CompactionSimulationTest {
         }
 
         private long append(PartitionLog log, ByteBuf batch) {
-            return log.append(batch, 0, AppendOrigin.INTERNAL, fixture.nowMs).baseOffset();
+            int leaderEpoch = (int) (log.nextOffset() / 20);
+            return log.append(batch, leaderEpoch, AppendOrigin.INTERNAL, fixture.nowMs)
+                    .baseOffset();
         }
 
         private void end(PartitionLog log) {

@@ -132,6 +132,7 @@ class LogCrashSimulationTest {
 
         private void check(LogState state) {
             var log = fixture.open(state);
+            fixture.scrubFindsNothing(log);
             assertThat(log.nextOffset()).as("end of the log").isGreaterThanOrEqualTo(flushed);
             assertThat(log.nextOffset()).isLessThanOrEqualTo(appended.size());
             var expected = appended.subList((int) log.logStartOffset(), (int) log.nextOffset());

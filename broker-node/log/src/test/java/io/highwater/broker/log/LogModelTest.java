@@ -68,6 +68,7 @@ class LogModelTest {
                 lookUp();
             }
             assertThat(Batches.readAll(log)).isEqualTo(List.copyOf(records.values()));
+            fixture.scrubFindsNothing(log);
             log.close();
             assertThat(fixture.disk.openFiles()).isZero();
         }

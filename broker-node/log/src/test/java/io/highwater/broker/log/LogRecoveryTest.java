@@ -16,6 +16,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -261,6 +262,20 @@ class LogRecoveryTest {
         assertThat(recovered.epochs().epochOf(5)).isEqualTo(4);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 1 << 30, 1 << 31})
+    void aFlippedEpochBeforeTheRecoveryPointIsReportedAndNotBelieved(int bit) {
+        fixture.openWithEpochs(1, 3, 3, 3, 4);
+        fixture.disk.killProcess();
+        fixture.flipEpoch(3, bit);
+
+        var recovered = fixture.open(new LogState(0, 5, false));
+
+        assertThat(fixture.reported).containsExactly(fixture.file(0, ".log"));
+        assertThat(LongStream.range(0, recovered.nextOffset()).mapToObj(recovered.epochs()::epochOf))
+                .containsExactly(1, 3, 3, 3, 4);
+    }
+
     @Test
     void segmentsBelowTheRecoveryPointAreNotReadAgain() {
         var log = fixture.with("segment.bytes", 150).open();
@@ -301,7 +316,7 @@ class LogRecoveryTest {
         for (var bit = start * 8; bit < whole.length * 8; bit++) {
             var inBatch = bit / 8 - start;
             if (inBatch >= LEADER_EPOCH_POSITION && inBatch < LEADER_EPOCH_END) {
-                // The one field that neither the checksum nor its neighbours vouch for.
+                // Behind the recovery point, a higher epoch looks like a new leader.
                 continue;
             }
             var damaged = whole.clone();

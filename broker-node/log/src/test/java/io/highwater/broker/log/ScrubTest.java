@@ -1,17 +1,21 @@
 package io.highwater.broker.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.log.epoch.EpochCheckpoint;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.DamagedRange;
 import io.netty.buffer.Unpooled;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScrubTest {
-    private static final int EPOCH_POSITION = 12;
-    private static final int EPOCH_END = 16;
+    private static final Path CHECKPOINT = LogFixture.DIRECTORY.resolve(EpochCheckpoint.FILE_NAME);
 
     private final LogFixture fixture = new LogFixture().with("segment.bytes", 400);
 
@@ -63,17 +67,12 @@ class ScrubTest {
         }
     }
 
-    /// The leader epoch is the one field that neither the checksum nor its neighbours vouch for.
     @Test
     void aBitFlippedAnywhereIsFoundAndNeverServed() {
         var log = logOf(12);
         var whole = fixture.disk.readAll(fixture.file(0, ".log"));
         var batchSize = whole.length / 5;
         for (var bit = 0; bit < whole.length * 8; bit += 3) {
-            var inBatch = bit / 8 % batchSize;
-            if (inBatch >= EPOCH_POSITION && inBatch < EPOCH_END) {
-                continue;
-            }
             var damaged = whole.clone();
             damaged[bit / 8] ^= (byte) (1 << (bit % 8));
             fixture.disk.tamper(fixture.file(0, ".log"), damaged);
@@ -93,6 +92,74 @@ class ScrubTest {
         scrub(log);
 
         assertThat(Batches.readAll(log)).hasSize(12);
+    }
+
+    @Test
+    void aFlippedEpochIsFoundAmongChangesOfTheLeader() {
+        var log = fixture.openWithEpochs(2, 2, 3, 6, 6, 7, 7);
+
+        for (var batch = 0; batch < 5; batch++) {
+            for (var bit = 0; bit < Integer.SIZE; bit++) {
+                fixture.reported.clear();
+                fixture.flipEpoch(batch, 1 << bit);
+                scrub(log);
+
+                assertThat(isRefused(log, batch) || fixture.reported.contains(CHECKPOINT))
+                        .as("bit %s of batch %s", bit, batch)
+                        .isTrue();
+                fixture.flipEpoch(batch, 1 << bit);
+                assertThat(scrub(log)).isEmpty();
+            }
+        }
+    }
+
+    /// Without a seal, as Apache Kafka writes it, a checkpoint may be wrong itself.
+    @ParameterizedTest
+    @ValueSource(strings = {"2\n2 0\n6 3", "3\n2 0\n3 1\n6 3", "3\n2 0\n3 2\n7 3", "1\n2 0"})
+    void aWrongCheckpointIsReportedAndCostsNoRecord(String entries) {
+        var log = reopenedWith(entries);
+
+        assertThat(scrub(log)).isEmpty();
+        assertThat(fixture.reported).contains(CHECKPOINT);
+        assertThat(Batches.readAll(log)).hasSize(7);
+    }
+
+    /// Apache Kafka also notes epochs without records.
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1\n6 3", "5\n1 0\n2 0\n3 2\n6 3\n9 7"})
+    void aCheckpointMayLackEarlyEpochsAndHaveEmptyOnes(String entries) {
+        assertThat(scrub(reopenedWith(entries))).isEmpty();
+        assertThat(fixture.reported).isEmpty();
+    }
+
+    private PartitionLog reopenedWith(String entries) {
+        fixture.openWithEpochs(2, 2, 3, 6, 6, 6, 6).close();
+        fixture.disk.tamper(CHECKPOINT, ("0\n" + entries + "\n").getBytes(UTF_8));
+        return fixture.open(new LogState(0, 7, true));
+    }
+
+    /// Apache Kafka gave none to the batches that it converted from older formats.
+    @Test
+    void aBatchWithoutAnEpochIsNoDamage() {
+        var log = fixture.openWithEpochs(0, 0, 0, 0, 0, 0);
+        fixture.flipEpoch(2, -1);
+
+        assertThat(scrub(log)).isEmpty();
+        assertThat(fixture.reported).isEmpty();
+    }
+
+    @Test
+    void epochsThatWereCutOffAtEitherEndAreNoDamage() {
+        var log = fixture.openWithEpochs(1, 2, 3, 8, 8, 8, 8);
+        log.truncateTo(3, fixture.nowMs).run();
+        for (var i = 0; i < 4; i++) {
+            log.append(Batches.of(fixture.nowMs, "v0"), 5, AppendOrigin.CLIENT, fixture.nowMs);
+        }
+        log.deleteRecords(2);
+        LogFixture.flush(log);
+
+        assertThat(scrub(log)).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     @Test

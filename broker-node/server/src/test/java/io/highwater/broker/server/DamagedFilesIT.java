@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.protocol.record.RecordBatches;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +27,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bit flips in each kind of file that a node writes. The node says so, and serves its records as before unless they
-/// are what was hit.
+/// are what was hit. `DamagedJournalTest` does the same for the journal, and [DamagedMetadataIT] for metadata records.
 class DamagedFilesIT {
     private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
+    private static final String METADATA = "__cluster_metadata-0/";
+    private static final String FIRST = "00000000000000000000";
     private static final int RECORDS = 30;
+
+    /// In a batch, outside of its checksum.
+    private static final int EPOCH_POSITION = 12;
+
     private static final Map<String, String> SETTINGS = Map.of(
             "highwater.scrub.interval.ms", "100",
             "log.index.interval.bytes", "100",
+            "metadata.log.max.record.bytes.between.snapshots", "100",
             "transaction.state.log.num.partitions", "1");
 
     @TempDir
@@ -75,12 +86,18 @@ class DamagedFilesIT {
                 "log-start-offset-checkpoint",
                 "replication-offset-checkpoint",
                 ".highwater-closed-logs",
+                ".highwater_witness",
+                METADATA + "flushed-end",
+                newest("ledger-0/", ".snapshot"),
                 "ledger-0/leader-epoch-checkpoint",
-                "__cluster_metadata-0/quorum-state")) {
+                METADATA + "quorum-state")) {
             flipped.add(flip(name, 13));
         }
-        flip("ledger-0/00000000000000000000.timeindex", 19);
-        flipped.add(directory.resolve("ledger-0/00000000000000000000.log"));
+        flipped.add(flip(".kafka_cleanshutdown", 27));
+        flip("ledger-0/" + FIRST + ".timeindex", 19);
+        flipped.add(directory.resolve("ledger-0/" + FIRST + ".log"));
+        flip("__transaction_state-0/" + FIRST + ".index", 3);
+        flipped.add(directory.resolve("__transaction_state-0/" + FIRST + ".log"));
 
         try (var broker = new RunningBroker(directory, SETTINGS, disk);
                 var consumer = broker.consumer(Map.of("isolation.level", "read_committed"))) {
@@ -98,12 +115,54 @@ class DamagedFilesIT {
     void whatCannotBeRepairedIsReported() throws Exception {
         var flipped = Set.of(
                 flip("meta.properties", 25),
-                flip("ledger-0/00000000000000000000.txnindex", 17),
-                flip("__transaction_state-0/00000000000000000000.log", 70));
+                flip(newest(METADATA, ".checkpoint"), EPOCH_POSITION),
+                flip("ledger-0/" + FIRST + ".txnindex", 17),
+                flip("__transaction_state-0/" + FIRST + ".log", 70));
 
         try (var _ = new RunningBroker(directory, SETTINGS, disk)) {
             await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
         }
+    }
+
+    @Test
+    void aLeaderEpochInABatchIsReported() throws Exception {
+        var flipped = Set.of(
+                flip(
+                        "ledger-0/" + FIRST + ".log",
+                        batchPositions("ledger-0/" + FIRST + ".log").get(5) + EPOCH_POSITION),
+                flip(
+                        METADATA + FIRST + ".log",
+                        batchPositions(METADATA + FIRST + ".log").getLast() + EPOCH_POSITION));
+
+        try (var _ = new RunningBroker(directory, SETTINGS, disk)) {
+            await().untilAsserted(() -> assertThat(reported).containsAll(flipped));
+        }
+    }
+
+    @Test
+    void whatIsReadOnlyAfterAKillIsReportedThen() throws Exception {
+        Files.delete(directory.resolve(".kafka_cleanshutdown"));
+        var flipped = Set.of(flip(".highwater_running", 27), flip("ledger-0/partition.metadata", 13));
+
+        try (var _ = new RunningBroker(directory, SETTINGS, disk)) {
+            assertThat(reported).containsAll(flipped);
+        }
+    }
+
+    private String newest(String folder, String suffix) throws IOException {
+        try (var files = Files.list(directory.resolve(folder))) {
+            return files.map(file -> folder + file.getFileName())
+                    .filter(name -> name.endsWith(suffix))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
+
+    private List<Integer> batchPositions(String name) throws IOException {
+        var positions = new ArrayList<Integer>();
+        RecordBatches.of(Unpooled.wrappedBuffer(Files.readAllBytes(directory.resolve(name))))
+                .forEach(batch -> positions.add(batch.position()));
+        return positions;
     }
 
     private Path flip(String name, int position) throws IOException {

@@ -2,6 +2,7 @@ package io.highwater.broker.compatibility.interchange;
 
 import static io.highwater.broker.compatibility.interchange.WrittenByApacheKafka.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.compatibility.BrokerProcess;
 import io.highwater.broker.compatibility.RawConnection;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,8 @@ class ApacheKafkasFilesIT {
         var there = WrittenByApacheKafka.find(directory.resolve("apache-kafka"));
         assertThat(Folders.segments(there.folder())).hasSizeGreaterThan(2);
 
-        try (var broker = BrokerProcess.start(Files.createDirectories(directory.resolve("highwater")))) {
+        try (var broker = BrokerProcess.start(
+                Files.createDirectories(directory.resolve("highwater")), "highwater.scrub.interval.ms=100")) {
             WrittenByApacheKafka.createTopic(broker.bootstrapServers());
             broker.stop();
             Path folder = broker.logDirectory().resolve(PARTITION.toString());
@@ -60,7 +63,19 @@ class ApacheKafkasFilesIT {
             assertThat(here.epochs()).isEqualTo(there.view().epochs());
             assertThat(here.offsets()).isEqualTo(there.view().offsets());
             aBatchThatWasWrittenThereIsADuplicateHere(broker);
+            aScrubFindsNothing(broker, folder);
         }
+    }
+
+    private static void aScrubFindsNothing(BrokerProcess broker, Path folder) throws Exception {
+        long bytes = Folders.segments(folder).stream()
+                .mapToLong(segment -> segment.toFile().length())
+                .sum();
+
+        // A segment is judged before the next one is read.
+        await().atMost(Duration.ofMinutes(1)).until(() -> broker.metric("highwater_log_scrubbed_bytes_total") > bytes);
+
+        assertThat(broker.output()).doesNotContain(" damaged");
     }
 
     /// The last batch outside a transaction again, the one that follows it, and one that skips some.

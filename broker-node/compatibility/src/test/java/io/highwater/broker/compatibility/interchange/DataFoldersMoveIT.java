@@ -1,5 +1,7 @@
 package io.highwater.broker.compatibility.interchange;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ class DataFoldersMoveIT {
 
             cluster.runThisBroker();
             content.assertWhole();
+            assertThat(cluster.damageReports()).isEmpty();
         }
     }
 
@@ -46,6 +49,7 @@ class DataFoldersMoveIT {
 
             cluster.runApacheKafka();
             content.assertWhole();
+            assertThat(cluster.damageReports()).isEmpty();
         }
     }
 

@@ -52,12 +52,25 @@ final class MovingCluster implements AutoCloseable {
                                     .toString(),
                             node.configuration().toString(),
                             "--override",
-                            "highwater.http.port=-1")
+                            "highwater.http.port=-1",
+                            "--override",
+                            "highwater.scrub.interval.ms=500")
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log(node).toFile()))
                     .start());
         }
         awaitBrokers();
+    }
+
+    /// What this broker has taken for damage, at its starts and in its scrubs.
+    List<String> damageReports() throws IOException {
+        var reports = new ArrayList<String>();
+        for (ApacheKafkaNode node : nodes.nodes()) {
+            Files.readAllLines(log(node)).stream()
+                    .filter(line -> line.contains(" damaged"))
+                    .forEach(reports::add);
+        }
+        return reports;
     }
 
     private static Path log(ApacheKafkaNode node) {

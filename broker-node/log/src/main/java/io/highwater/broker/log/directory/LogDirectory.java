@@ -1,7 +1,5 @@
 package io.highwater.broker.log.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogState;
 import io.highwater.broker.log.journal.Journal;
@@ -382,8 +380,7 @@ public final class LogDirectory implements AutoCloseable {
         journal.drain();
         ClosedLogs.write(disk, path, logs);
         disk.replace(
-                path.resolve(CLEAN_SHUTDOWN),
-                "{\"version\":0,\"brokerEpoch\":%s}".formatted(brokerEpoch).getBytes(UTF_8));
+                path.resolve(CLEAN_SHUTDOWN), Seal.of("{\"version\":0,\"brokerEpoch\":%s}".formatted(brokerEpoch)));
     }
 
     /// Notes the process that writes here from now on. If that process is killed, the next one finds everything that it

@@ -75,12 +75,28 @@ public final class LeaderEpochs {
 
     /// Epoch that wrote `offset`, or [EpochEnd#UNDEFINED_EPOCH].
     public int epochOf(long offset) {
-        for (var i = count - 1; i >= 0; i--) {
-            if (startOffsets[i] <= offset) {
-                return epochs[i];
-            }
+        var found = Arrays.binarySearch(startOffsets, 0, count, offset);
+        var slot = found >= 0 ? found : -found - 2;
+        return slot < 0 ? UNDEFINED_EPOCH : epochs[slot];
+    }
+
+    /// Whether the epoch of the batch at `offset` is damaged. No checksum covers it, and the epochs here may be wrong
+    /// as well. So it must contradict them and also break the order of the batches beside it.
+    ///
+    /// @param before the epoch of the batch before
+    /// @param after  that of the batch after
+    public boolean isDamaged(long offset, int before, int epoch, int after) {
+        var breaksOrder = before <= after && (epoch < before || epoch > after);
+        return breaksOrder && epoch != UNDEFINED_EPOCH && after != UNDEFINED_EPOCH && epoch != epochOf(offset);
+    }
+
+    /// The epochs as they are now, for another thread.
+    public LeaderEpochs copy() {
+        var copy = new LeaderEpochs();
+        for (var i = 0; i < count; i++) {
+            copy.add(epochs[i], startOffsets[i]);
         }
-        return UNDEFINED_EPOCH;
+        return copy;
     }
 
     /// Forgets the epochs that begin at `endOffset` or later.

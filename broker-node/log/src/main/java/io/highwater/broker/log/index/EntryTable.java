@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A table of entries of one size, and the file that holds it.
@@ -164,6 +165,16 @@ final class EntryTable implements AutoCloseable {
         } catch (DiskFullException _) {
             // Nothing relies on the file before it is sealed.
         }
+    }
+
+    /// Reads the entries that the file has now, later and on any thread; blocking. What lies behind them may date from
+    /// before a crash or a truncation.
+    Supplier<byte[]> stored() {
+        var size = (small == null ? count : written) * entrySize;
+        return () -> {
+            var content = size > 0 && disk.exists(file) ? disk.readAll(file) : new byte[0];
+            return content.length > size ? Arrays.copyOf(content, size) : content;
+        };
     }
 
     /// Forgets all entries from slot `newCount` on.

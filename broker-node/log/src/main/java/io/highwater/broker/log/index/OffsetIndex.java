@@ -6,6 +6,7 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /// `.index`: from an offset to the position of a batch at or before it.
 ///
@@ -152,6 +153,11 @@ public final class OffsetIndex implements AutoCloseable {
     /// No more entries will come for now: the file gets exactly the size of its content.
     public void seal() {
         table.seal();
+    }
+
+    /// Reads the entries that the file has now, later and on any thread; blocking.
+    public Supplier<byte[]> stored() {
+        return table.stored();
     }
 
     /// The file.

@@ -11,6 +11,7 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Opens the log in a directory.
 ///
@@ -30,8 +31,13 @@ public final class LogRecovery {
     private final long epochsVersionOnDisk;
     private long nextOffset;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
+
+    /// The last batch, whose epoch counts only when the next batch has been seen.
+    private @Nullable Unconfirmed unconfirmed;
     /// Whether a transaction ended beyond the recovery point.
     private boolean markersFound;
+
+    private record Unconfirmed(long offset, int epochBefore) {}
 
     /// A recovery of the log in `directory`, which must exist.
     public LogRecovery(Disk disk, Path directory, RecoverySettings settings, RecoveryListener listener) {
@@ -47,6 +53,7 @@ public final class LogRecovery {
     /// Runs the recovery.
     public RecoveredLog recover() {
         loadSegments(folder.segments());
+        confirmLast(Integer.MAX_VALUE);
         var logStartOffset = settings.logStartOffset();
         if (Math.max(nextOffset, logStartOffset) < settings.recoveryPoint()) {
             listener.on(new RecoveryEvent.EndsEarly(directory, nextOffset, settings.recoveryPoint()));
@@ -155,8 +162,25 @@ public final class LogRecovery {
     private void take(RecordBatch batch) {
         nextOffset = batch.nextOffset();
         markersFound |= batch.isControl() && batch.hasProducerId() && batch.lastOffset() >= settings.recoveryPoint();
+        confirmLast(batch.partitionLeaderEpoch());
+        unconfirmed = new Unconfirmed(batch.baseOffset(), lastEpoch);
         lastEpoch = batch.partitionLeaderEpoch();
-        epochs.confirm(lastEpoch, batch.baseOffset());
+    }
+
+    /// A damaged epoch would displace the right ones, and a high one would be that of all later appends.
+    private void confirmLast(int epochAfter) {
+        if (!(unconfirmed instanceof Unconfirmed(long offset, int epochBefore))) {
+            return;
+        }
+        if (offset < settings.recoveryPoint() && epochs.isDamaged(offset, epochBefore, lastEpoch, epochAfter)) {
+            disk.reportDamage(
+                    segments.get(segments.floor(offset)).batches().path(),
+                    "the leader epoch %s of the batch at offset %s does not fit those of its neighbours"
+                            .formatted(lastEpoch, offset));
+            lastEpoch = epochBefore;
+        } else {
+            epochs.confirm(lastEpoch, offset);
+        }
     }
 
     private void cut(Segment segment, Damage damage, int before) {

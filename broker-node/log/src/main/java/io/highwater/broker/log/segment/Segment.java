@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// A stretch of the log: a file of batches, and the indexes that find a batch in it.
 ///
@@ -270,6 +271,11 @@ public final class Segment implements AutoCloseable {
     /// The files of the offset index and the time index.
     public List<Path> indexPaths() {
         return indexes.paths();
+    }
+
+    /// Read the entries that the files of the offset index and the time index have now, later and on any thread.
+    public List<Supplier<byte[]>> storedIndexes() {
+        return indexes.stored();
     }
 
     /// The transactions that were aborted by a marker in this segment.

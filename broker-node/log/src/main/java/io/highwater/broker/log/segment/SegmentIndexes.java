@@ -12,6 +12,7 @@ import io.highwater.broker.protocol.record.RecordBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The offset index and the time index of one segment, which always change together.
 ///
@@ -262,6 +263,10 @@ final class SegmentIndexes implements AutoCloseable {
 
     List<Path> paths() {
         return List.of(offsets.file(), times.file());
+    }
+
+    List<Supplier<byte[]>> stored() {
+        return List.of(offsets.stored(), times.stored());
     }
 
     /// What a listing of the directory says once the segment is sealed. Doubtful indexes count as missing.

@@ -23,6 +23,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class LogDirectoryTest {
+    /// But not for the state of a log.
+    private static final int ROOM_FOR_THE_MARKER = 90;
+
     private static final Path PATH = Path.of("/data");
     private static final TopicPartition PARTITION = new TopicPartition("orders-eu", 3);
     private static final Uuid TOPIC_ID = new Uuid(1, 2);
@@ -180,7 +183,7 @@ class LogDirectoryTest {
     void onAFullDiskACleanShutdownIsStillOne() {
         var directory = LogDirectory.open(disk, PATH);
         var log = new ClosedPartition(PARTITION, TOPIC_ID, closedLog(directory.create(PARTITION, TOPIC_ID)));
-        disk.setFreeBytes(60);
+        disk.setFreeBytes(ROOM_FOR_THE_MARKER);
 
         directory.markCleanShutdown(5, List.of(log));
         directory.close();
@@ -201,7 +204,7 @@ class LogDirectoryTest {
         disk.delete(PATH.resolve(".kafka_cleanshutdown"));
 
         var second = LogDirectory.open(disk, PATH);
-        disk.setFreeBytes(60);
+        disk.setFreeBytes(ROOM_FOR_THE_MARKER);
         second.markCleanShutdown(6, List.of(log));
         second.close();
 

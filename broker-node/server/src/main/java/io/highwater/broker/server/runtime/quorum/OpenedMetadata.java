@@ -43,6 +43,8 @@ public record OpenedMetadata(
     private static OpenedMetadata read(Storage storage, long nowMs, boolean needsSnapshot) {
         PartitionLog log = storage.openMetadataLog(nowMs);
         try {
+            // No scrub comes by this log, and the checksums do not cover offsets, epochs and indexes.
+            log.scrubber().verify();
             var snapshots = new Snapshots(storage.directories().metadataDisk(), log.directory());
             // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
             log.deleteRecords(snapshots.newest().offset());

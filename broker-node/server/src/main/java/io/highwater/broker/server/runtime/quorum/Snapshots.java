@@ -149,11 +149,17 @@ public final class Snapshots {
         var records = new ArrayList<MetadataRecord>();
         VoterSet voters = VoterSet.EMPTY;
         boolean whole = false;
+        long nextOffset = 0;
         for (RecordBatch batch : RecordBatches.of(Unpooled.wrappedBuffer(disk.readAll(file)))) {
             if (!batch.isValidCrc()) {
                 throw new DamagedMetadataException(
                         file, "the checksum at record %s is wrong".formatted(batch.baseOffset()));
             }
+            if (batch.baseOffset() != nextOffset || batch.partitionLeaderEpoch() != snapshot.epoch()) {
+                disk.reportDamage(
+                        file, "the offset or epoch of record %s is wrong; the records are whole".formatted(nextOffset));
+            }
+            nextOffset += batch.lastOffsetDelta() + 1L;
             MetadataFold.read(batch, records);
             voters = QuorumRecords.voters(batch).map(found -> found.voters()).orElse(voters);
             whole = QuorumRecords.isSnapshotFooter(batch);

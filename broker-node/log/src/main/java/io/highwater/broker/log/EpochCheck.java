@@ -1,0 +1,74 @@
+package io.highwater.broker.log;
+
+import static io.highwater.broker.log.epoch.EpochEnd.UNDEFINED_EPOCH;
+
+import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.segment.BatchScanner;
+import io.highwater.broker.log.segment.DamagedRange;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the leader epochs in the batches of a segment, which no checksum covers, with those that the log
+/// remembers, while a scrub walks through them. Where one of the two knows no epoch, nothing is compared.
+///
+/// Thread-safety: none; one thread at a time.
+final class EpochCheck {
+    private final LeaderEpochs known;
+
+    /// The epoch of the last batch.
+    private int last;
+
+    /// The last batch, if it contradicts what is known. The next one decides who is wrong.
+    private @Nullable Suspect suspect;
+
+    private @Nullable String contradiction;
+
+    private record Suspect(DamagedRange range, long lastOffset, int epochBefore) {}
+
+    EpochCheck(LeaderEpochs known, long baseOffset) {
+        this.known = known;
+        var before = known.epochOf(baseOffset - 1);
+        this.last = before == UNDEFINED_EPOCH ? known.epochOf(baseOffset) : before;
+    }
+
+    /// Takes the current batch of the walk; returns the batch before it, if that is damaged.
+    Optional<DamagedRange> next(BatchScanner walk) {
+        var batch = walk.batch();
+        var epoch = batch.partitionLeaderEpoch();
+        var damaged = settle(epoch);
+        var expected = known.epochOf(batch.lastOffset());
+        if (epoch != expected && epoch != UNDEFINED_EPOCH && expected != UNDEFINED_EPOCH) {
+            var reason = "the batch at offset %s has the leader epoch %s, expected %s"
+                    .formatted(batch.baseOffset(), epoch, expected);
+            var range = new DamagedRange(walk.position(), walk.nextPosition(), batch.baseOffset(), reason);
+            suspect = new Suspect(range, batch.lastOffset(), last);
+        }
+        last = epoch;
+        return damaged;
+    }
+
+    /// The segment ends before `nextOffset`; returns its last batch, if that is damaged.
+    Optional<DamagedRange> end(long nextOffset) {
+        return settle(known.epochOf(nextOffset));
+    }
+
+    private Optional<DamagedRange> settle(int epochAfter) {
+        var open = suspect;
+        suspect = null;
+        if (open == null) {
+            return Optional.empty();
+        }
+        if (known.isDamaged(open.lastOffset(), open.epochBefore(), last, epochAfter)) {
+            return Optional.of(open.range());
+        }
+        if (contradiction == null) {
+            contradiction = open.range().reason();
+        }
+        return Optional.empty();
+    }
+
+    /// The first difference of which it is not known whether the batch or the checkpoint is wrong.
+    Optional<String> contradiction() {
+        return Optional.ofNullable(contradiction);
+    }
+}
