@@ -134,3 +134,51 @@ tests:
               summary: payment-service could not handle 1 records of payment_commands
               look: docs/operations.md, Dead letters pile up
       - {alertname: RecordsMovedAway, eval_time: 75m, exp_alerts: []}
+
+  - name: a damaged file, until the broker starts again
+    interval: 15s
+    input_series:
+      - series: 'highwater_damaged_files_total{service="broker-1"}'
+        values: 0x8 2x100 0x20
+    alert_rule_test:
+      - {alertname: BrokerFileDamaged, eval_time: 1m, exp_alerts: []}
+      - alertname: BrokerFileDamaged
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: broker-1}
+            exp_annotations:
+              summary: broker-1 has found 2 damaged files since its start
+              look: docs/broker/operations.md, A broker is down
+      - {alertname: BrokerFileDamaged, eval_time: 30m, exp_alerts: []}
+
+  - name: a limit that refuses clients once
+    interval: 15s
+    input_series:
+      - series: 'highwater_limit_refusals_total{service="broker-1", limit="groups"}'
+        values: 0x8 3x60
+    alert_rule_test:
+      - {alertname: BrokerLimitReached, eval_time: 1m, exp_alerts: []}
+      - alertname: BrokerLimitReached
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: broker-1, limit: groups}
+            exp_annotations:
+              summary: The limit groups of broker-1 refuses clients
+              look: docs/broker/operations.md, A broker is down
+      - {alertname: BrokerLimitReached, eval_time: 10m, exp_alerts: []}
+
+  - name: a certificate that expires in 14 days and 5 minutes, and is renewed
+    interval: 15s
+    input_series:
+      - series: 'highwater_certificate_expiry_timestamp_seconds{service="broker-1", subject="CN=broker"}'
+        values: 1209900x40 31536000x20
+    alert_rule_test:
+      - {alertname: BrokerCertificateExpires, eval_time: 4m, exp_alerts: []}
+      - alertname: BrokerCertificateExpires
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: broker-1, subject: CN=broker}
+            exp_annotations:
+              summary: The certificate of CN=broker on broker-1 expires within 14 days
+              look: docs/broker/operations.md, A broker is down
+      - {alertname: BrokerCertificateExpires, eval_time: 12m, exp_alerts: []}
