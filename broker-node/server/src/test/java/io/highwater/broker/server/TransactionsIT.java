@@ -81,11 +81,13 @@ class TransactionsIT {
                     .get();
             for (String value : values) {
                 producer.send(new ProducerRecord<>("events", value));
-                if (value.endsWith("9")) {
+                if (value.endsWith("4")) {
                     producer.commitTransaction();
                     producer.beginTransaction();
                 }
             }
+            // The client would take 30 seconds to close with an empty transaction.
+            producer.commitTransaction();
         }
         assertThat(committed(values.size())).isEqualTo(values);
     }
