@@ -136,7 +136,7 @@ public final class BrokerNode implements AutoCloseable {
         this.node = new Node(
                 shards,
                 metadata,
-                new Partitions(shards, settings.maxProducers()),
+                new Partitions(shards, (int) limits.capacity(Limit.PRODUCERS), limits.usage(Limit.PRODUCERS)),
                 new Groups(
                         shards,
                         world.background(),

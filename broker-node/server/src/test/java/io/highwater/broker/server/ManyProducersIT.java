@@ -1,5 +1,6 @@
 package io.highwater.broker.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +47,12 @@ class ManyProducersIT {
     @Test
     void aBrokerForgetsTheOldestAndTheirClientsGoOn() throws Exception {
         try (var broker = new RunningBroker(
-                        directory, Map.of("highwater.max.producers.per.broker", Integer.toString(LIMIT)));
+                        directory,
+                        Map.of(
+                                "highwater.max.producers.per.broker",
+                                Integer.toString(LIMIT),
+                                "highwater.http.port",
+                                "0"));
                 var admin = broker.admin();
                 var early = broker.producer(Map.of("linger.ms", 0))) {
             admin.createTopics(List.of(
@@ -68,6 +75,7 @@ class ManyProducersIT {
                             .activeProducers())
                     .as("the producers of another topic")
                     .hasSize(1);
+            assertThat(metrics(broker)).containsPattern("highwater_limit_refusals_total\\{limit=\"producers\"} [1-9]");
             assertThat(early.send(new ProducerRecord<>(TOPIC, 0, null, "second"))
                             .get()
                             .offset())
@@ -76,6 +84,14 @@ class ManyProducersIT {
                             .get()
                             .offset())
                     .isEqualTo(ROUNDS + 2);
+        }
+    }
+
+    private static String metrics(RunningBroker broker) throws IOException {
+        var page = URI.create("http://127.0.0.1:%s/metrics"
+                .formatted(broker.broker().httpPort().orElseThrow()));
+        try (var content = page.toURL().openStream()) {
+            return new String(content.readAllBytes(), UTF_8);
         }
     }
 

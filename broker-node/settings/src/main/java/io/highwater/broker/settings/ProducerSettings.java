@@ -14,8 +14,8 @@ interface ProducerSettings {
     Setting<Integer> MAX_PRODUCERS_PER_BROKER = PRODUCERS
             .integer("highwater.max.producers.per.broker", 0)
             .atLeast(0)
-            .is("Producers whose sequences a broker remembers at most, in all its partitions together. Beyond it, those"
-                    + " that were silent longest are forgotten. 0 derives it from the heap.");
+            .is("Producers whose sequences a broker remembers at most, in all its partitions together. Beyond it, the"
+                    + " topics with the most forget those that were silent longest. 0 derives it from the heap.");
     Setting<Integer> PRODUCER_ID_EXPIRATION_CHECK_MS = PRODUCERS
             .integer("producer.id.expiration.check.interval.ms", 600_000)
             .atLeast(1)

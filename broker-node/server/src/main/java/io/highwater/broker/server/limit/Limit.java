@@ -15,6 +15,7 @@ public enum Limit {
     FETCH_SESSIONS(16, "fetch sessions"),
     REPLICA_SESSIONS(10, "the fetch sessions of followers"),
     FIRST_BATCHES(32, "producers whose first batch was refused"),
+    PRODUCERS(2 * 1024, "idempotent producers", "highwater.max.producers.per.broker"),
     QUOTA_METERS(32, "the rates of clients with a quota"),
     GROUPS(6, "groups and their offsets", "highwater.group.state.max.bytes"),
     TRANSACTIONAL_IDS(8, "transactional ids", "highwater.transaction.state.max.bytes"),
@@ -39,7 +40,7 @@ public enum Limit {
         this.remedy = remedy;
     }
 
-    /// In bytes; for connections their number.
+    /// In bytes; for connections and producers their number.
     public long capacity(long heapBytes) {
         return heapBytes / heapDivisor;
     }

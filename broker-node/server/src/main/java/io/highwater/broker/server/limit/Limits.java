@@ -33,7 +33,7 @@ public final class Limits {
         }
         registry.gauge(
                 "highwater_limit_capacity",
-                "The size of a limit, in bytes or connections.",
+                "The size of a limit, in bytes, connections or producers.",
                 () -> samples(watch -> watch.capacity));
         registry.gauge("highwater_limit_used", "How much of a limit is used.", () -> {
             counting.run();

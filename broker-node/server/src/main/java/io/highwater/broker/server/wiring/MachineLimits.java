@@ -12,8 +12,6 @@ final class MachineLimits {
     /// A broker with a heap of 128 MB becomes slow at 16,000 replicas and ends at 20,000.
     private static final long HEAP_BYTES_PER_REPLICA = 12 * 1024;
 
-    /// A producer takes about 280 bytes in each partition, so that all together have a seventh of the heap.
-    private static final long HEAP_BYTES_PER_PRODUCER = 2 * 1024;
     /// So many are looked through within milliseconds.
     private static final int MAX_PRODUCERS = 500_000;
 
@@ -27,8 +25,9 @@ final class MachineLimits {
         return (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_REPLICA, openFiles() / 2);
     }
 
-    static int producers() {
-        return (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_PRODUCER, MAX_PRODUCERS);
+    /// A producer takes about 280 bytes in each partition, so that all together have a seventh of the heap.
+    static long producers() {
+        return Math.min(Limit.PRODUCERS.capacity(Runtime.getRuntime().maxMemory()), MAX_PRODUCERS);
     }
 
     /// Sockets are open files, and must leave enough of them for the logs.

@@ -56,7 +56,7 @@ public record NodeSettings(BrokerConfig config) {
     }
 
     /// How many idempotent producers the partitions of this node remember together.
-    public int maxProducers() {
+    private long maxProducers() {
         int configured = config.get(Settings.MAX_PRODUCERS_PER_BROKER);
         return configured > 0 ? configured : MachineLimits.producers();
     }
@@ -102,6 +102,7 @@ public record NodeSettings(BrokerConfig config) {
         var capacities = new HashMap<>(Map.of(
                 Limit.CONNECTIONS, MachineLimits.connections(),
                 Limit.PENDING_LOGINS, MachineLimits.pendingLogins(),
+                Limit.PRODUCERS, maxProducers(),
                 Limit.TOKENS, TokenDecisions.MAX_BYTES,
                 Limit.LARGE_REQUESTS, config.get(Settings.QUEUED_MAX_REQUEST_BYTES),
                 Limit.GROUPS, config.get(Settings.GROUPS_MAX_BYTES),

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime.partition;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -21,9 +22,10 @@ public final class Partitions {
     private final ProducerBudget producers;
 
     /// @param maxProducers how many idempotent producers are remembered in all partitions together
-    public Partitions(Shards shards, int maxProducers) {
+    /// @param ofProducers  hears how many they are, and when some are forgotten early
+    public Partitions(Shards shards, int maxProducers, Usage ofProducers) {
         this.shards = shards;
-        this.producers = new ProducerBudget(maxProducers, shards.first(), this);
+        this.producers = new ProducerBudget(maxProducers, ofProducers, shards.first(), this);
         this.byShard = shards.all().stream()
                 .<Map<TopicPartition, Partition>>map(_ -> new HashMap<>())
                 .toList();

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.List;
 import java.util.Map;
@@ -26,20 +27,23 @@ final class ProducerBudget {
     /// How many more are forgotten than necessary, so that the search for them is rare.
     private final int room;
 
+    private final Usage usage;
     private final Shard home;
     private final Partitions partitions;
     private final AtomicInteger remembered = new AtomicInteger();
     private final AtomicBoolean makingRoom = new AtomicBoolean();
 
-    ProducerBudget(int limit, Shard home, Partitions partitions) {
+    ProducerBudget(int limit, Usage usage, Shard home, Partitions partitions) {
         this.limit = limit;
         this.room = limit / 16 + 1;
+        this.usage = usage;
         this.home = home;
         this.partitions = partitions;
     }
 
     /// So many more producers are remembered, or fewer.
     void changed(int by) {
+        usage.changed(by);
         if (remembered.addAndGet(by) > limit && makingRoom.compareAndSet(false, true)) {
             home.execute(this::makeRoom);
         }
@@ -75,6 +79,7 @@ final class ProducerBudget {
         if (IntStream.of(counts).sum() <= limit) {
             return CompletableFuture.completedFuture(0);
         }
+        usage.refused("any");
         int share = share(counts, limit - room);
         return partitions
                 .askAll(home, partition -> {

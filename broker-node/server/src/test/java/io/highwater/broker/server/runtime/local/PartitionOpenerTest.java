@@ -2,6 +2,7 @@ package io.highwater.broker.server.runtime.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.protocol.TopicPartition;
@@ -61,7 +62,7 @@ class PartitionOpenerTest {
                             shards,
                             new InlineBackground(),
                             storage,
-                            new Partitions(shards, 1),
+                            new Partitions(shards, 1, Usage.UNWATCHED),
                             offline,
                             new LogMetrics(new MetricRegistry()),
                             new WithoutRoles())

@@ -2,6 +2,7 @@ package io.highwater.broker.server.runtime.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.server.TroubledDisk;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.metrics.MetricRegistry;
@@ -23,7 +24,7 @@ class ScrubberTest {
         var shards = new Shards(List.of(shard));
         var disk = new TroubledDisk();
         Partition partition = StoredPartition.open(disk, directory, shard);
-        var partitions = new Partitions(shards, 1);
+        var partitions = new Partitions(shards, 1, Usage.UNWATCHED);
         partitions.add(partition);
         var metrics = new LogMetrics(new MetricRegistry());
         disk.fail(1, _ -> true, TroubledDisk::ioError);
