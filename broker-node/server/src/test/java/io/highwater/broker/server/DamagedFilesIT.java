@@ -1,8 +1,10 @@
 package io.highwater.broker.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.broker.log.store.CheckpointText;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.SystemDisk;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -40,7 +43,7 @@ class DamagedFilesIT {
     private static final Map<String, String> SETTINGS = Map.of(
             "highwater.scrub.interval.ms", "100",
             "log.index.interval.bytes", "100",
-            "metadata.log.max.record.bytes.between.snapshots", "100",
+            "log.cleaner.backoff.ms", "100",
             "transaction.state.log.num.partitions", "1");
 
     @TempDir
@@ -80,11 +83,16 @@ class DamagedFilesIT {
 
     @Test
     void checkpointsAndIndexesAreRepaired() throws Exception {
+        // As the first compaction would leave it.
+        Files.write(
+                directory.resolve("cleaner-offset-checkpoint"),
+                CheckpointText.encode(List.of("__transaction_state 0 0")));
         var flipped = new HashSet<Path>();
         for (String name : List.of(
                 "recovery-point-offset-checkpoint",
                 "log-start-offset-checkpoint",
                 "replication-offset-checkpoint",
+                "cleaner-offset-checkpoint",
                 ".highwater-closed-logs",
                 ".highwater_witness",
                 METADATA + "flushed-end",
@@ -113,6 +121,9 @@ class DamagedFilesIT {
 
     @Test
     void whatCannotBeRepairedIsReported() throws Exception {
+        try (var _ = new RunningBroker(directory, Map.of("metadata.log.max.record.bytes.between.snapshots", "1"))) {
+            await().ignoreException(NoSuchElementException.class).untilAsserted(() -> newest(METADATA, ".checkpoint"));
+        }
         var flipped = Set.of(
                 flip("meta.properties", 25),
                 flip(newest(METADATA, ".checkpoint"), EPOCH_POSITION),
@@ -141,6 +152,7 @@ class DamagedFilesIT {
 
     @Test
     void whatIsReadOnlyAfterAKillIsReportedThen() throws Exception {
+        assumeThat(disk.bootId()).as("the id of this boot").isNotEmpty();
         Files.delete(directory.resolve(".kafka_cleanshutdown"));
         var flipped = Set.of(flip(".highwater_running", 27), flip("ledger-0/partition.metadata", 13));
 
