@@ -99,16 +99,19 @@ class ReserveOrdersIT {
         var newSaga = UuidV7.next(Clock.systemUTC());
         orders.reserve(newSaga, order, demand(3));
         var nextYear = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        var old = new OldReservations(jdbc, nextYear, Duration.ofDays(365));
+        var old = new OldReservations()
+                .reservationExpiry(jdbc, nextYear, new OldReservations.Settings(Duration.ofDays(365)));
 
-        old.delete();
+        old.run();
         assertThat(reservations.findById(newSaga)).as("still open").isPresent();
 
         orders.release(newSaga, order);
-        new OldReservations(jdbc, nextYear, Duration.ZERO).delete();
+        new OldReservations()
+                .reservationExpiry(jdbc, nextYear, new OldReservations.Settings(Duration.ZERO))
+                .run();
         assertThat(reservations.findById(newSaga)).isPresent();
 
-        old.delete();
+        old.run();
         assertThat(reservations.findById(newSaga)).isEmpty();
         assertStock(10, 0, 0);
     }

@@ -23,6 +23,11 @@ class DeliveryConfiguration {
     }
 
     @Bean
+    OutageLog databaseOutages() {
+        return new OutageLog("the database (deliveries)");
+    }
+
+    @Bean
     @WorkerMode
     Dispatcher firstAttempts(
             TakeTurn turns,

@@ -1,5 +1,6 @@
 package io.highwater.notification.delivery;
 
+import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -27,12 +28,8 @@ public record DeliverySettings(
         @DefaultValue("3") int maxRedrives,
         @DefaultValue("5m") Duration lostAfter,
         @DefaultValue("365d") Duration keep) {
-    private static final Duration SHORTEST = Duration.ofDays(14);
 
     public DeliverySettings {
-        if (!keep.isZero() && keep.compareTo(SHORTEST) < 0) {
-            throw new IllegalArgumentException(
-                    "highwater.notification.delivery.keep must be 0 or at least %s days".formatted(SHORTEST.toDays()));
-        }
+        Expiry.requireLongerThanInbox("highwater.notification.delivery.keep", keep);
     }
 }

@@ -1,14 +1,7 @@
 package io.highwater.order.idempotency;
 
-import io.highwater.outbox.housekeeping.Expiry;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -16,12 +9,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class IdempotencyKeys {
     private final JdbcClient jdbc;
-    private final Expiry expiry;
 
-    /// @param keep how long a repeated request is recognised
-    IdempotencyKeys(JdbcClient jdbc, Clock clock, @Value("${highwater.order.idempotency-key.keep:7d}") Duration keep) {
+    IdempotencyKeys(JdbcClient jdbc) {
         this.jdbc = jdbc;
-        this.expiry = new Expiry("idempotency keys", keep, clock, this::delete);
     }
 
     /// Runs `action` the first time a key is seen, and returns its stored answer from then on.
@@ -60,23 +50,6 @@ public class IdempotencyKeys {
             throw new KeyReusedException();
         }
         return stored.response();
-    }
-
-    /// A client that repeats a request after that time means a new one.
-    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT1M")
-    public void forgetOld() {
-        expiry.run();
-    }
-
-    private int delete(Instant before, int limit) {
-        return jdbc.sql("""
-            DELETE FROM idempotency_key WHERE ctid = ANY (ARRAY(
-                SELECT ctid FROM idempotency_key WHERE created_at < :before
-                ORDER BY created_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
-            """)
-                .param("before", before.atOffset(ZoneOffset.UTC))
-                .param("limit", limit)
-                .update();
     }
 
     private record Stored(String fingerprint, String response) {}

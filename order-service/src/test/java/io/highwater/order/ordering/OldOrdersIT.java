@@ -42,11 +42,17 @@ class OldOrdersIT {
         List.of(open, ended).forEach(id -> placeOrder.handle(id, "alice", List.of(new PlaceOrder.Item("book", 2))));
         changeOrder.reject(ended, "OUT_OF_STOCK", "");
 
-        new OldOrders(jdbc, NEXT_YEAR, Duration.ZERO).delete();
-        new OldOrders(jdbc, Clock.systemUTC(), YEAR).delete();
+        new OldOrders()
+                .orderExpiry(jdbc, NEXT_YEAR, new OldOrders.Settings(Duration.ZERO))
+                .run();
+        new OldOrders()
+                .orderExpiry(jdbc, Clock.systemUTC(), new OldOrders.Settings(YEAR))
+                .run();
         assertThat(orders.findById(ended)).isPresent();
 
-        new OldOrders(jdbc, NEXT_YEAR, YEAR).delete();
+        new OldOrders()
+                .orderExpiry(jdbc, NEXT_YEAR, new OldOrders.Settings(YEAR))
+                .run();
         assertThat(orders.findById(ended)).isEmpty();
         assertThat(orders.findById(open)).isPresent();
     }
@@ -54,7 +60,7 @@ class OldOrdersIT {
     @Test
     void anOrderStaysAtLeastAsLongAsItsMessagesAreRecognised() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new OldOrders(jdbc, NEXT_YEAR, Duration.ofDays(1)))
+                .isThrownBy(() -> new OldOrders.Settings(Duration.ofDays(1)))
                 .withMessage("highwater.order.keep must be 0 or at least 14 days");
     }
 }

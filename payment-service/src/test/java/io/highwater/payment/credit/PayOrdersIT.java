@@ -101,17 +101,21 @@ class PayOrdersIT {
         var newSaga = UuidV7.next(Clock.systemUTC());
         orders.authorize(newSaga, order, user, 600);
         var nextYear = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        var old = new OldPayments(jdbc, nextYear, Duration.ofDays(365));
+        var old = new OldPayments().paymentExpiry(jdbc, nextYear, new OldPayments.Settings(Duration.ofDays(365)));
 
-        old.delete();
+        old.run();
         assertThat(payments.findByOrderId(order)).as("still open").isPresent();
 
         orders.capture(newSaga, order);
-        new OldPayments(jdbc, nextYear, Duration.ZERO).delete();
-        new OldPayments(jdbc, Clock.systemUTC(), Duration.ofDays(365)).delete();
+        new OldPayments()
+                .paymentExpiry(jdbc, nextYear, new OldPayments.Settings(Duration.ZERO))
+                .run();
+        new OldPayments()
+                .paymentExpiry(jdbc, Clock.systemUTC(), new OldPayments.Settings(Duration.ofDays(365)))
+                .run();
         assertThat(payments.findByOrderId(order)).isPresent();
 
-        old.delete();
+        old.run();
         assertThat(payments.findByOrderId(order)).isEmpty();
         assertCredit(1000, 0, 600);
     }

@@ -4,15 +4,17 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
 
-/// Hourly: deletes reservations that ended long ago, if the shop wants that. The stock stays as it is.
-@Component
+/// Has the hourly clean-up delete reservations that ended long ago, if the shop wants that. The stock stays as it is.
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(OldReservations.Settings.class)
 public class OldReservations {
     private static final String DELETE_SOME = """
         WITH old AS MATERIALIZED (
@@ -23,26 +25,24 @@ public class OldReservations {
         DELETE FROM reservation WHERE saga_id = ANY (ARRAY(SELECT saga_id FROM old))\
         """;
 
-    private final JdbcClient jdbc;
-    private final Expiry expiry;
-
-    /// @param keep 0 is for ever
-    public OldReservations(JdbcClient jdbc, Clock clock, @Value("${highwater.inventory.keep:0}") Duration keep) {
-        Expiry.requireLongerThanInbox("highwater.inventory.keep", keep);
-        this.jdbc = jdbc;
-        this.expiry = new Expiry("reservations", keep, clock, this::delete);
+    /// @param keep how long a reservation that has ended stays stored; 0 is for ever
+    @ConfigurationProperties("highwater.inventory")
+    public record Settings(@DefaultValue("0") Duration keep) {
+        public Settings {
+            Expiry.requireLongerThanInbox("highwater.inventory.keep", keep);
+        }
     }
 
-    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT30S")
-    public void delete() {
-        expiry.run();
-    }
-
-    private int delete(Instant before, int limit) {
-        return jdbc.sql(DELETE_SOME)
-                .param("firstKept", UuidV7.firstAt(before))
-                .param("before", before.atOffset(ZoneOffset.UTC))
-                .param("limit", limit)
-                .update();
+    @Bean
+    public Expiry reservationExpiry(JdbcClient jdbc, Clock clock, Settings settings) {
+        return new Expiry(
+                "reservations",
+                settings.keep(),
+                clock,
+                (before, limit) -> jdbc.sql(DELETE_SOME)
+                        .param("firstKept", UuidV7.firstAt(before))
+                        .param("before", before.atOffset(ZoneOffset.UTC))
+                        .param("limit", limit)
+                        .update());
     }
 }

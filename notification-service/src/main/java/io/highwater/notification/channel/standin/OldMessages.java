@@ -4,22 +4,23 @@ import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Clock;
 import java.time.Duration;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
-/// Hourly: the stand-in forgets messages as old as the deliveries that are deleted.
-@Component
+/// Has the hourly clean-up delete the stand-in's messages when they are as old as the deliveries that it deletes.
+@Configuration(proxyBeanMethods = false)
 @DeadLetterWorkerMode
+@EnableConfigurationProperties(OldMessages.Settings.class)
 class OldMessages {
-    private final Expiry expiry;
+    /// The setting of the deliveries, whose package depends on this one.
+    @ConfigurationProperties("highwater.notification.delivery")
+    record Settings(@DefaultValue("365d") Duration keep) {}
 
-    OldMessages(SentMessages sent, @Value("${highwater.notification.delivery.keep:365d}") Duration keep, Clock clock) {
-        this.expiry = new Expiry("messages of the stand-in", keep, clock, sent::deleteBefore);
-    }
-
-    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT50S")
-    void delete() {
-        expiry.run();
+    @Bean
+    Expiry standInExpiry(SentMessages sent, Settings settings, Clock clock) {
+        return new Expiry("messages of the stand-in", settings.keep(), clock, sent::deleteBefore);
     }
 }

@@ -7,10 +7,11 @@ import io.highwater.outbox.web.RefusedRequestException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -23,6 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 /// Source: www.twilio.com/docs/messaging/guides/track-outbound-message-status
 @WorkerMode
 @ConditionalOnProperty("highwater.notification.channels.twilio.status-callback")
+@EnableConfigurationProperties(TwilioSettings.class)
 @RestController
 class TwilioReports {
     private static final Set<String> NOT_DELIVERED = Set.of("undelivered", "failed");
@@ -31,13 +33,11 @@ class TwilioReports {
     private final RequestValidator signatures;
     private final URI address;
 
-    TwilioReports(
-            DeliveryReports reports,
-            @Value("${highwater.notification.channels.twilio.auth-token}") String authToken,
-            @Value("${highwater.notification.channels.twilio.status-callback}") URI address) {
+    TwilioReports(DeliveryReports reports, TwilioSettings settings) {
         this.reports = reports;
-        this.signatures = new RequestValidator(authToken);
-        this.address = address;
+        this.signatures = new RequestValidator(Objects.requireNonNull(
+                settings.authToken(), "highwater.notification.channels.twilio.auth-token must be set"));
+        this.address = Objects.requireNonNull(settings.statusCallback());
     }
 
     /// @param report all fields, those of the query included

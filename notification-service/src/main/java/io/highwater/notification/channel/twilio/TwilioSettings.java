@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.web.util.UriComponentsBuilder;
 
@@ -16,6 +17,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 /// @param statusCallback where Twilio reaches [TwilioReports] of this service, as in
 ///                       `https://shop.example/providers/sms/reports`; absent: what Twilio takes counts as delivered
 /// @param listLag        how far the account's list of messages may be behind
+@ConfigurationProperties("highwater.notification.channels.twilio")
 public record TwilioSettings(
         @DefaultValue("https://api.twilio.com") URI baseUrl,
         String accountSid,

@@ -4,14 +4,16 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
 
-/// Hourly: deletes orders that were placed long ago and have ended, if the shop wants that.
-@Component
+/// Has the hourly clean-up delete orders that were placed long ago and have ended, if the shop wants that.
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(OldOrders.Settings.class)
 public class OldOrders {
     private static final String DELETE_SOME = """
         WITH old AS MATERIALIZED (
@@ -22,25 +24,23 @@ public class OldOrders {
         DELETE FROM orders WHERE id = ANY (ARRAY(SELECT id FROM old))\
         """;
 
-    private final JdbcClient jdbc;
-    private final Expiry expiry;
-
-    /// @param keep 0 is for ever
-    public OldOrders(JdbcClient jdbc, Clock clock, @Value("${highwater.order.keep:0}") Duration keep) {
-        Expiry.requireLongerThanInbox("highwater.order.keep", keep);
-        this.jdbc = jdbc;
-        this.expiry = new Expiry("orders", keep, clock, this::delete);
+    /// @param keep how long an order stays stored; 0 is for ever
+    @ConfigurationProperties("highwater.order")
+    public record Settings(@DefaultValue("0") Duration keep) {
+        public Settings {
+            Expiry.requireLongerThanInbox("highwater.order.keep", keep);
+        }
     }
 
-    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT30S")
-    public void delete() {
-        expiry.run();
-    }
-
-    private int delete(Instant before, int limit) {
-        return jdbc.sql(DELETE_SOME)
-                .param("firstKept", UuidV7.firstAt(before))
-                .param("limit", limit)
-                .update();
+    @Bean
+    public Expiry orderExpiry(JdbcClient jdbc, Clock clock, Settings settings) {
+        return new Expiry(
+                "orders",
+                settings.keep(),
+                clock,
+                (before, limit) -> jdbc.sql(DELETE_SOME)
+                        .param("firstKept", UuidV7.firstAt(before))
+                        .param("limit", limit)
+                        .update());
     }
 }

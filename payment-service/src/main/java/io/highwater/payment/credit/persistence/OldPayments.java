@@ -4,15 +4,17 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
 
-/// Hourly: deletes payments that ended long ago, if the shop wants that. What their customers owe stays.
-@Component
+/// Has the hourly clean-up delete payments that ended long ago, if the shop wants that. What their customers owe stays.
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(OldPayments.Settings.class)
 public class OldPayments {
     private static final String DELETE_SOME = """
         DELETE FROM payment WHERE ctid = ANY (ARRAY(
@@ -20,26 +22,24 @@ public class OldPayments {
             ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
         """;
 
-    private final JdbcClient jdbc;
-    private final Expiry expiry;
-
-    /// @param keep 0 is for ever
-    public OldPayments(JdbcClient jdbc, Clock clock, @Value("${highwater.payment.keep:0}") Duration keep) {
-        Expiry.requireLongerThanInbox("highwater.payment.keep", keep);
-        this.jdbc = jdbc;
-        this.expiry = new Expiry("payments", keep, clock, this::delete);
+    /// @param keep how long a payment that has ended stays stored; 0 is for ever
+    @ConfigurationProperties("highwater.payment")
+    public record Settings(@DefaultValue("0") Duration keep) {
+        public Settings {
+            Expiry.requireLongerThanInbox("highwater.payment.keep", keep);
+        }
     }
 
-    @Scheduled(fixedDelayString = "PT1H", initialDelayString = "PT30S")
-    public void delete() {
-        expiry.run();
-    }
-
-    private int delete(Instant before, int limit) {
-        return jdbc.sql(DELETE_SOME)
-                .param("firstKept", UuidV7.firstAt(before))
-                .param("before", before.atOffset(ZoneOffset.UTC))
-                .param("limit", limit)
-                .update();
+    @Bean
+    public Expiry paymentExpiry(JdbcClient jdbc, Clock clock, Settings settings) {
+        return new Expiry(
+                "payments",
+                settings.keep(),
+                clock,
+                (before, limit) -> jdbc.sql(DELETE_SOME)
+                        .param("firstKept", UuidV7.firstAt(before))
+                        .param("before", before.atOffset(ZoneOffset.UTC))
+                        .param("limit", limit)
+                        .update());
     }
 }
