@@ -77,8 +77,7 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <snappy.version>1.1.10.7</snappy.version>
     <spring-boot.version>4.2.0</spring-boot.version>
-    <!-- Newer releases fail without Hibernate Validator, which the services do without. -->
-    <springdoc.version>3.0.1</springdoc.version>
+    <springdoc.version>3.2.0</springdoc.version>
     <twilio.version>13.0.1</twilio.version>
     <zstd.version>1.5.7-17</zstd.version>
 
@@ -250,13 +249,6 @@
         <groupId>org.springdoc</groupId>
         <artifactId>springdoc-openapi-starter-webmvc-ui</artifactId>
         <version>${springdoc.version}</version>
-        <exclusions>
-          <!-- The services validate requests themselves, with messages in the terms of the request. -->
-          <exclusion>
-            <groupId>org.hibernate.validator</groupId>
-            <artifactId>hibernate-validator</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.google.firebase</groupId>

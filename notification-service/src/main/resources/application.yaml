@@ -21,6 +21,10 @@ highwater:
 spring:
   application:
     name: ${highwater.notification.modes.${highwater.notification.mode}.name}
+  jpa:
+    properties:
+      # The validator is for requests. Entities keep their own rules.
+      jakarta.persistence.validation.mode: none
   datasource:
     hikari:
       # PostgreSQL takes longer to plan the query for due deliveries than to run it, so it plans once per connection.

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What users can choose beside channels, over REST and with real deliveries.
 class ChoicesIT {
@@ -174,6 +175,22 @@ class ChoicesIT {
                 "{\"channels\": {\"EMAIL\": {\"enabled\": true, \"address\": \"a\\u0000@example.org\"}}}");
 
         assertThat(response.statusCode()).as(response.body()).isEqualTo(422);
+    }
+
+    @Test
+    void everythingThatIsWrongIsSaidInTheOrderOfTheBody() {
+        var response = processes.put("/users/" + user + "/preferences", """
+            {"language": "x", "quietHours": {"from": "24:00", "timeZone": "Mars"}, "optOut": ["x"]}\
+            """);
+
+        assertThat(JsonMapper.shared().readTree(response.body()).findValuesAsString("field"))
+                .containsExactly(
+                        "channels",
+                        "optOut[0]",
+                        "quietHours.from",
+                        "quietHours.until",
+                        "quietHours.timeZone",
+                        "language");
     }
 
     @Test

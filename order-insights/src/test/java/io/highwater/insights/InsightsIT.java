@@ -175,6 +175,8 @@ class InsightsIT {
                 OPEN_ORDERS + "?cursor=x")) {
             assertThat(instance.get(bad).path("status").asInt()).as(bad).isEqualTo(400);
         }
+        assertThat(instance.get("/best-sellers?limit=1001").path("detail").asString())
+                .isEqualTo("limit must be from 1 to 1000");
     }
 
     @Test

@@ -195,6 +195,57 @@ class OrdersApiIT {
     }
 
     @Test
+    void everythingThatIsWrongIsSaidInTheOrderOfTheBody() {
+        var response = post("""
+            {"lines": [{"sku": "book"}, {"sku": "book", "quantity": 0}, {"sku": "${1}", "quantity": 1}]}\
+            """);
+
+        assertThat(json(response).get("violations"))
+                .map(violation -> violation.get("field").asString() + " " + violation.get("value"))
+                .containsExactly(
+                        "userId \"\"",
+                        "lines[0].quantity null",
+                        "lines[1].quantity 0",
+                        "lines[1].sku \"book\"",
+                        "lines[2].sku \"${1}\"");
+        assertThat(json(response).get("detail").asString())
+                .endsWith("lines[0].quantity must be between 1 and 1000; lines[1].quantity must be between 1 and 1000;"
+                        + " lines[1].sku is named by an earlier line; lines[2].sku must be 1 to 64 letters, digits"
+                        + " or . _ -");
+    }
+
+    @Test
+    void tooManyLinesAreRefusedAsAWhole() {
+        var response = post("{\"userId\": \"alice\", \"lines\": [" + "{},".repeat(999) + "{}]}");
+
+        assertThat(json(response).get("violations")).isEqualTo(JSON.readTree("""
+            [{"field": "lines", "reason": "must hold 1 to 50 lines", "value": "1000 lines"}]\
+            """));
+    }
+
+    @Test
+    void theDescriptionHasTheConstraints() {
+        var description = json(get("/v3/api-docs"));
+
+        var schemas = description.at("/components/schemas");
+        assertThat(schemas.at("/PlaceOrderRequest/properties/lines/maxItems").asInt())
+                .isEqualTo(50);
+        assertThat(schemas.at("/PlaceOrderRequest/properties/userId/pattern").asString())
+                .contains("{1,128}");
+        assertThat(schemas.at("/LineRequest/required"))
+                .map(JsonNode::asString)
+                .containsExactlyInAnyOrder("sku", "quantity");
+        assertThat(schemas.at("/LineRequest/properties/quantity/maximum").asInt())
+                .isEqualTo(1000);
+        assertThat(schemas.at("/Wish/properties/reason/maxLength").asInt()).isEqualTo(500);
+        assertThat(description
+                        .at("/paths/~1orders/get/parameters")
+                        .findValue("maximum")
+                        .asInt())
+                .isEqualTo(100);
+    }
+
+    @Test
     void anUnknownItemIsNamed() {
         var response = post("""
             {"userId": "alice", "lines": [{"sku": "book", "quantity": 1}, {"sku": "nothing", "quantity": 1}]}\

@@ -11,6 +11,8 @@ import io.highwater.insights.web.Reports.OpenOrder;
 import io.highwater.insights.web.Reports.Outcome;
 import io.highwater.insights.web.Reports.Overview;
 import io.highwater.rest.Caller;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -30,6 +32,8 @@ import org.springframework.web.server.ResponseStatusException;
 @RequestMapping("/insights")
 class InsightsController {
     static final int MAX_LIMIT = 1_000;
+
+    private static final String LIMIT = "limit must be from 1 to " + MAX_LIMIT;
 
     private final Queries queries;
 
@@ -61,9 +65,11 @@ class InsightsController {
 
     @GetMapping("/best-sellers")
     Listing<Item> bestSellers(
-            @RequestParam(defaultValue = "10") int limit, @RequestHeader Optional<String> authorization)
+            @RequestParam(defaultValue = "10") @Min(value = 1, message = LIMIT) @Max(value = MAX_LIMIT, message = LIMIT)
+                    int limit,
+            @RequestHeader Optional<String> authorization)
             throws InterruptedException {
-        requireLimit(limit);
+
         return Listing.of(
                 queries.ask(Question.TOTALS.withPieces(Reports.lastHour()), authorization),
                 sum -> Item.best(sum, limit));
@@ -78,10 +84,13 @@ class InsightsController {
     Listing<OpenOrder> openOrders(
             @PathVariable String userId,
             @RequestParam Optional<UUID> cursor,
-            @RequestParam(defaultValue = "100") int limit,
+            @RequestParam(defaultValue = "100")
+                    @Min(value = 1, message = LIMIT)
+                    @Max(value = MAX_LIMIT, message = LIMIT)
+                    int limit,
             @RequestHeader Optional<String> authorization)
             throws InterruptedException {
-        requireLimit(limit);
+
         var page = new Question.Page(Caller.current().own(userId), cursor, limit + 1);
         Answer answer = queries.ask(Question.TOTALS.withOpenOrders(page), authorization);
         var orders = answer.sum().openOrders().stream()
@@ -95,10 +104,6 @@ class InsightsController {
                 orders,
                 hasMore ? Optional.of(orders.getLast().orderId()) : Optional.empty(),
                 answer.warnings());
-    }
-
-    private static void requireLimit(int limit) {
-        require(limit >= 1 && limit <= MAX_LIMIT, "limit must be from 1 to " + MAX_LIMIT);
     }
 
     static void require(boolean holds, String rule) {

@@ -2,14 +2,18 @@ package io.highwater.insights.web;
 
 import io.highwater.insights.projection.RebuildRefusedException;
 import io.highwater.insights.projection.UnavailableException;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
 /// Why there is no answer, as a problem of RFC 9457.
 @RestControllerAdvice
+@Order(Ordered.HIGHEST_PRECEDENCE)
 class Refusals {
     static ProblemDetail problem(UnavailableException cause) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, cause.getMessage());
@@ -18,6 +22,13 @@ class Refusals {
     @ExceptionHandler
     ResponseEntity<ProblemDetail> unavailable(UnavailableException cause) {
         return ResponseEntity.of(problem(cause)).header("Retry-After", "2").build();
+    }
+
+    /// Spring Boot's own advice would not say what is wrong.
+    @ExceptionHandler
+    ProblemDetail invalid(HandlerMethodValidationException cause) {
+        return ProblemDetail.forStatusAndDetail(
+                HttpStatus.BAD_REQUEST, cause.getAllErrors().getFirst().getDefaultMessage());
     }
 
     @ExceptionHandler

@@ -6,16 +6,17 @@ import io.highwater.inventory.stock.Reservation;
 import io.highwater.inventory.stock.Reservations;
 import io.highwater.inventory.stock.Stock;
 import io.highwater.inventory.stock.Warehouse;
+import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.EntityTags;
-import io.highwater.outbox.web.Limits;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Violation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -33,7 +34,9 @@ import org.springframework.web.bind.annotation.RestController;
 class StockController {
     private static final int MAX_ON_HAND = 1_000_000_000;
     private static final int MAX_PAGE = 10_000;
-    private static final Pattern SKU = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final String SKU = "^[A-Za-z0-9._-]{1,64}$";
+    private static final String SKU_OR_NONE = "^[A-Za-z0-9._-]{0,64}$";
+    private static final String NO_SKU = "must be 1 to 64 letters, digits or . _ -";
 
     private final Warehouse warehouse;
     private final Reservations reservations;
@@ -48,9 +51,10 @@ class StockController {
     /// All items up to the limit; a `Link` header leads to the next page.
     @GetMapping("/stock")
     ResponseEntity<List<StockResource>> page(
-            @RequestParam(defaultValue = "") String after, @RequestParam(defaultValue = "" + MAX_PAGE) int limit) {
-        var page = warehouse.findBySkuGreaterThanOrderBySku(
-                after.isEmpty() ? after : valid(after), Limit.of(Limits.valid(limit, MAX_PAGE)));
+            @RequestParam(name = "after", defaultValue = "") @Pattern(regexp = SKU_OR_NONE, message = NO_SKU)
+                    String sku,
+            @RequestParam(defaultValue = "" + MAX_PAGE) @Between(min = 1, max = MAX_PAGE) int limit) {
+        var page = warehouse.findBySkuGreaterThanOrderBySku(sku, Limit.of(limit));
         var answer = ResponseEntity.ok();
         if (page.size() == limit) {
             answer.header(
@@ -62,9 +66,9 @@ class StockController {
     }
 
     @GetMapping("/stock/{sku}")
-    ResponseEntity<StockResource> find(@PathVariable String sku) {
+    ResponseEntity<StockResource> find(@PathVariable @Pattern(regexp = SKU, message = NO_SKU) String sku) {
         return warehouse
-                .findById(valid(sku))
+                .findById(sku)
                 .map(StockController::answer)
                 .orElseThrow(() ->
                         new RefusedRequestException(HttpStatus.NOT_FOUND, new Violation("sku", "is not known", sku)));
@@ -72,16 +76,11 @@ class StockController {
 
     @PutMapping("/stock/{sku}")
     ResponseEntity<StockResource> count(
-            @PathVariable String sku,
-            @RequestBody CountRequest request,
+            @Valid @RequestBody CountRequest request,
+            @PathVariable @Pattern(regexp = SKU, message = NO_SKU) String sku,
             @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
-        var onHand = request.onHand();
-        if (onHand == null || onHand < 0 || onHand > MAX_ON_HAND) {
-            throw new RefusedRequestException(
-                    HttpStatus.BAD_REQUEST,
-                    new Violation("onHand", "must be between 0 and %s".formatted(MAX_ON_HAND), onHand));
-        }
-        return switch (countStock.handle(valid(sku), onHand, stock -> EntityTags.allow(ifMatch, version(stock)))) {
+        int onHand = request.onHand();
+        return switch (countStock.handle(sku, onHand, stock -> EntityTags.allow(ifMatch, version(stock)))) {
             case Counted.Stored(Stock stock) -> answer(stock);
             case Counted.Changed() -> throw EntityTags.refusal(ifMatch);
             case Counted.BelowReserved(int reserved) ->
@@ -113,16 +112,10 @@ class StockController {
                         HttpStatus.NOT_FOUND, new Violation("orderId", "has no reservation", orderId)));
     }
 
-    private static String valid(String sku) {
-        if (!SKU.matcher(sku).matches()) {
-            throw new RefusedRequestException(
-                    HttpStatus.BAD_REQUEST, new Violation("sku", "must be 1 to 64 letters, digits or . _ -", sku));
-        }
-        return sku;
-    }
-
     /// Body of a count, as it came.
-    record CountRequest(@Nullable Integer onHand) {}
+    record CountRequest(
+            @NotNull(message = "must be between 0 and " + MAX_ON_HAND) @Between(min = 0, max = MAX_ON_HAND)
+            Integer onHand) {}
 
     /// Stock as its readers see it.
     record StockResource(String sku, int onHand, int reserved, int available, long shipped) {

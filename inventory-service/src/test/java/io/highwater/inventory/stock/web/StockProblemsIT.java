@@ -34,6 +34,8 @@ class StockProblemsIT {
         GET | /stock?limit=10001        | ""                       | 400 | limit
         GET | /stock/a%20b              | ""                       | 400 | sku
         PUT | /stock/a%20b              | {"onHand": 1}            | 400 | sku
+        GET | /stock?after=a+b&limit=0  | ""                       | 400 | sku
+        PUT | /stock/a%20b              | {}                       | 400 | onHand
         PUT | /stock/book               | {}                       | 400 | onHand
         PUT | /stock/book               | {"onHand": -1}           | 400 | onHand
         PUT | /stock/book               | {"onHand": "1"}          | 400 | onHand

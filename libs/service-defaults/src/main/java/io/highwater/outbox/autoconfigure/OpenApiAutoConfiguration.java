@@ -1,5 +1,7 @@
 package io.highwater.outbox.autoconfigure;
 
+import io.highwater.outbox.web.Between;
+import io.highwater.outbox.web.Text;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.media.ArraySchema;
@@ -13,12 +15,17 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
+import java.lang.annotation.Annotation;
+import java.math.BigDecimal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiCustomizer;
-import org.springframework.beans.factory.annotation.Value;
+import org.springdoc.core.customizers.ParameterCustomizer;
+import org.springdoc.core.customizers.PropertyCustomizer;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /// What every service's description of its REST side says, at `/v3/api-docs` and `/swagger-ui.html`: whose it is, and
 /// how it says no. For services that have springdoc.
@@ -28,7 +35,8 @@ public class OpenApiAutoConfiguration {
     private static final String PROBLEM = "Problem";
 
     @Bean
-    OpenApiCustomizer problemsInTheDescription(@Value("${spring.application.name}") String service) {
+    OpenApiCustomizer problemsInTheDescription(Environment environment) {
+        var service = environment.getRequiredProperty("spring.application.name");
         return api -> {
             api.setInfo(new Info().title(service).version("1").description("""
                 The version that a client was written for may be named in the header `API-Version`.\
@@ -41,6 +49,38 @@ public class OpenApiAutoConfiguration {
                     .security(List.of(new SecurityRequirement().addList("token"), new SecurityRequirement()));
             answerWithProblems(api);
         };
+    }
+
+    @Bean
+    PropertyCustomizer constraintsOfFields() {
+        return (schema, field) -> {
+            describe(schema, field.getCtxAnnotations());
+            return schema;
+        };
+    }
+
+    @Bean
+    ParameterCustomizer constraintsOfParameters() {
+        return (parameter, declared) -> {
+            if (parameter != null) {
+                describe(parameter.getSchema(), declared.getParameterAnnotations());
+            }
+            return parameter;
+        };
+    }
+
+    /// Springdoc describes the standard constraints itself.
+    private static void describe(@Nullable Schema<?> schema, Annotation @Nullable [] annotations) {
+        if (schema == null || annotations == null) {
+            return;
+        }
+        for (var annotation : annotations) {
+            if (annotation instanceof Between range) {
+                schema.minimum(BigDecimal.valueOf(range.min())).maximum(BigDecimal.valueOf(range.max()));
+            } else if (annotation instanceof Text text) {
+                schema.maxLength(text.max());
+            }
+        }
     }
 
     private static void answerWithProblems(OpenAPI api) {

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -14,10 +15,14 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.bind.MethodArgumentNotValidException;
 import org.springframework.web.bind.MissingServletRequestParameterException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.WebRequest;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
@@ -28,6 +33,8 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 @Order(Ordered.LOWEST_PRECEDENCE)
 public class Problems extends ResponseEntityExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
+    private static final boolean HAS_CONSTRAINTS =
+            ClassUtils.isPresent("jakarta.validation.ConstraintViolation", Problems.class.getClassLoader());
 
     /// A problem that names the fields at fault.
     public static ProblemDetail of(HttpStatus status, String detail, List<Violation> violations) {
@@ -41,13 +48,19 @@ public class Problems extends ResponseEntityExceptionHandler {
         return of(e.status(), String.valueOf(e.getMessage()), e.violations());
     }
 
-    /// The last line of defence: an outage is told apart from a defect, and neither shows what is inside.
+    /// The last line of defence: an outage is told apart from a defect, and neither shows what is inside. An
+    /// exception with `@ResponseStatus` is neither.
     @ExceptionHandler
     ProblemDetail failed(RuntimeException e) {
+        var declared = AnnotatedElementUtils.findMergedAnnotation(e.getClass(), ResponseStatus.class);
+        if (declared != null) {
+            return ProblemDetail.forStatusAndDetail(
+                    declared.code(), declared.reason().isEmpty() ? null : declared.reason());
+        }
         if (Failure.of(e) == Failure.INFRASTRUCTURE) {
             LOG.atWarn().addKeyValue("error", e.getMessage()).log("could not answer a request");
             return ProblemDetail.forStatusAndDetail(
-                    HttpStatus.SERVICE_UNAVAILABLE, "A part of the shop is away; try again soon");
+                    HttpStatus.SERVICE_UNAVAILABLE, "A dependency of this service is down; try again soon");
         }
         LOG.atError().setCause(e).log("a request failed");
         return ProblemDetail.forStatus(HttpStatus.INTERNAL_SERVER_ERROR);
@@ -74,6 +87,23 @@ public class Problems extends ResponseEntityExceptionHandler {
         return refuse(e, new Violation(e.getParameterName(), "must be given"), headers, request);
     }
 
+    @Override
+    protected @Nullable ResponseEntity<Object> handleMethodArgumentNotValid(
+            MethodArgumentNotValidException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
+        return HAS_CONSTRAINTS && Violations.explains(e.getBindingResult())
+                ? refuse(e, Violations.refusal(e.getBindingResult()), headers, request)
+                : super.handleMethodArgumentNotValid(e, headers, status, request);
+    }
+
+    @Override
+    protected @Nullable ResponseEntity<Object> handleHandlerMethodValidationException(
+            HandlerMethodValidationException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
+        var refusal = Violations.refusal(e.getParameterValidationResults());
+        return refusal.isPresent() && !e.isForReturnValue()
+                ? refuse(e, refusal.get(), headers, request)
+                : super.handleHandlerMethodValidationException(e, headers, status, request);
+    }
+
     /// Spring would speak of a missing static resource.
     @Override
     protected @Nullable ResponseEntity<Object> handleNoResourceFoundException(
@@ -84,7 +114,11 @@ public class Problems extends ResponseEntityExceptionHandler {
 
     private @Nullable ResponseEntity<Object> refuse(
             Exception e, Violation violation, HttpHeaders headers, WebRequest request) {
-        var body = of(HttpStatus.BAD_REQUEST, violation.field() + " " + violation.reason(), List.of(violation));
-        return handleExceptionInternal(e, body, headers, HttpStatus.BAD_REQUEST, request);
+        return refuse(e, new RefusedRequestException(HttpStatus.BAD_REQUEST, violation), headers, request);
+    }
+
+    private @Nullable ResponseEntity<Object> refuse(
+            Exception e, RefusedRequestException refusal, HttpHeaders headers, WebRequest request) {
+        return handleExceptionInternal(e, refused(refusal), headers, refusal.status(), request);
     }
 }

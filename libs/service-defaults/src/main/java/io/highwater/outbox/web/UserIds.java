@@ -11,7 +11,9 @@ import org.springframework.http.HttpStatus;
 public final class UserIds {
     /// Letters and digits of any script, and what may stand in a mail address, a URI or in Base64. Not what ends an id
     /// in a log line or looks like nothing: space, quotes, brackets, invisible marks.
-    private static final Pattern FORM = Pattern.compile("[\\p{L}\\p{M}\\p{Nd}._@+|:~!#$%&'*/=?^{}-]{1,128}");
+    static final String REGEX = "^[\\p{L}\\p{M}\\p{Nd}._@+|:~!#$%&'*/=?^{}-]{1,128}$";
+
+    private static final Pattern FORM = Pattern.compile(REGEX);
 
     private static final String FIELD = "userId";
     private static final String RULE =

@@ -2,8 +2,10 @@ package io.highwater.outbox.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.validation.Valid;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.format.support.DefaultFormattingConversionService;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
@@ -28,6 +31,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 import tools.jackson.databind.DeserializationFeature;
@@ -61,6 +65,38 @@ class ProblemsTest {
     @Test
     void aDefectShowsNothingOfTheInside() throws Exception {
         assertThat(problem(get("/defect"), 500).toString()).doesNotContain("secret");
+    }
+
+    @Test
+    void anExceptionThatDeclaresItsStatusGetsIt() throws Exception {
+        assertThat(problem(get("/gone"), 410).toString())
+                .contains("It is sold out")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void theViolationsOfABodyHaveItsOrderAndItsStatusInAnyLocale() throws Exception {
+        var request = MockMvcRequestBuilders.post("/wishes")
+                .locale(Locale.GERMANY)
+                .contentType(MediaType.APPLICATION_JSON)
+                .content("""
+                    {"count": 1001, "notes": [{"text": "ok"}, {"text": "${1 + 1}{max}"}, {"text": "\\u0000"}], "pin": 10}\
+                    """);
+
+        var problem = problem(http.perform(request).andReturn().getResponse(), 422);
+
+        assertThat(problem.get("violations")).isEqualTo(JSON.readTree("""
+            [{"field": "pin", "reason": "must be between 0 and 9"},
+             {"field": "notes[1].text", "reason": "must have at most 5 characters", "value": "${1 + 1}{max}"},
+             {"field": "notes[2].text", "reason": "must not hold a NUL character", "value": "\\u0000"},
+             {"field": "count", "reason": "must be between 1 and 1000", "value": 1001}]\
+            """));
+    }
+
+    @Test
+    void theFirstParameterAtFaultIsNamedAsByTheChecksInCode() throws Exception {
+        assertThat(problem(get("/wishes/a%20b?limit=0"), 400).get("violations"))
+                .isEqualTo(problem(get("/users/a%20b"), 400).get("violations"));
     }
 
     @Test
@@ -166,8 +202,36 @@ class ProblemsTest {
             @Nullable Color color,
             @Nullable List<Part> parts) {}
 
+    record Note(@Text(max = 5) String text) {}
+
+    @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
+    record Wish(
+            @Between(min = 0, max = 9, payload = Unquoted.class)
+            int pin,
+
+            List<@Valid Note> notes,
+            @Between(min = 1, max = 1000) int count) {}
+
+    @ResponseStatus(code = HttpStatus.GONE, reason = "It is sold out")
+    static class SoldOutException extends RuntimeException {
+        SoldOutException() {
+            super("secret");
+        }
+    }
+
     @RestController
     static class Shop {
+        @GetMapping("/gone")
+        String gone() {
+            throw new SoldOutException();
+        }
+
+        @PostMapping("/wishes")
+        void wish(@Valid @RequestBody Wish wish) {}
+
+        @GetMapping("/wishes/{userId}")
+        void wishes(@PathVariable @UserId String userId, @RequestParam @Between(min = 1, max = 9) int limit) {}
+
         @GetMapping("/outage")
         String outage() {
             throw new DataAccessResourceFailureException("no route to 10.0.0.1");

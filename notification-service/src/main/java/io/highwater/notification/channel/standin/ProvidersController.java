@@ -6,9 +6,12 @@ import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.standin.SentMessages.SentMessage;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.web.RefusedRequestException;
+import io.highwater.outbox.web.Violations;
+import jakarta.validation.Valid;
 import java.util.Arrays;
 import java.util.List;
 import org.springframework.http.HttpStatus;
+import org.springframework.validation.Errors;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -40,8 +43,9 @@ class ProvidersController {
     }
 
     @PutMapping("/faults")
-    List<FaultResource> set(@PathVariable String channel, @RequestBody FaultRequest request) {
+    List<FaultResource> set(@PathVariable String channel, @Valid @RequestBody FaultRequest request, Errors errors) {
         var standIn = standIn(channel);
+        Violations.refuse(errors);
         faults.set(request.toFault(standIn));
         return faults(channel);
     }

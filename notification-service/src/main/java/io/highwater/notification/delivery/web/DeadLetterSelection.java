@@ -7,6 +7,8 @@ import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Texts;
 import io.highwater.outbox.web.UserIds;
 import io.highwater.outbox.web.Violation;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -22,12 +24,14 @@ import org.springframework.http.HttpStatus;
 
 /// Which dead letters are meant; the same for looking at them and for redriving them. What is left out does not matter.
 record DeadLetterSelection(
-        @Nullable List<UUID> deliveryIds,
+        @ArraySchema(minItems = 1, maxItems = MAX_IDS) @Nullable
+        List<UUID> deliveryIds,
+
         @Nullable String userId,
         @Nullable UUID orderId,
         @Nullable Channel channel,
-        @Nullable String type,
-        @Nullable String cause,
+        @Schema(maxLength = MAX_TEXT_CHARS) @Nullable String type,
+        @Schema(maxLength = MAX_TEXT_CHARS) @Nullable String cause,
         @Nullable DeliveryStatus status,
         @Nullable Instant since,
         @Nullable Instant until) {

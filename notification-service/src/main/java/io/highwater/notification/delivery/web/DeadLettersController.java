@@ -12,6 +12,8 @@ import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Violation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +71,7 @@ class DeadLettersController {
             @RequestParam(required = false) @Nullable Instant since,
             @RequestParam(required = false) @Nullable Instant until,
             @RequestParam(required = false) @Nullable Long cursor,
-            @RequestParam(defaultValue = "50") int limit) {
+            @RequestParam(defaultValue = "50") @Schema(minimum = "1", maximum = "" + Page.MOST) int limit) {
         var selection = new DeadLetterSelection(null, userId, orderId, channel, type, cause, status, since, until);
         return Page.of(views, selection.filter(Page.before(cursor)), limit);
     }
@@ -81,8 +83,8 @@ class DeadLettersController {
     }
 
     @PostMapping("/redrive")
-    RedriveResource redrive(@RequestBody RedriveRequest request) {
-        var selection = request.validSelection();
+    RedriveResource redrive(@Valid @RequestBody RedriveRequest request) {
+        var selection = request.selection();
         var order = new Redrive(
                 UuidV7.next(clock),
                 clock.instant(),

@@ -6,6 +6,7 @@ import io.highwater.notification.delivery.DeliveryViews.Filter;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.web.UserIds;
 import io.highwater.rest.Caller;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -31,7 +32,7 @@ class NotificationsController {
             @RequestParam Optional<UUID> orderId,
             @RequestParam Optional<DeliveryStatus> status,
             @RequestParam(required = false) @Nullable Long cursor,
-            @RequestParam(defaultValue = "50") int limit) {
+            @RequestParam(defaultValue = "50") @Schema(minimum = "1", maximum = "" + Page.MOST) int limit) {
         var statuses = status.stream().collect(Collectors.toUnmodifiableSet());
         var filter = new Filter(
                 Set.of(),

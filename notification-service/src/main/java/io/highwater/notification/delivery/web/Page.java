@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param next cursor of the page behind this one; null on the last
 record Page(List<DeliveryView> items, @Nullable String next) {
-    private static final int MOST = 200;
+    static final int MOST = 200;
 
     /// Looks for one more than asked for, to know whether there is a next page.
     static Page of(DeliveryViews views, DeliveryViews.Filter filter, int limit) {

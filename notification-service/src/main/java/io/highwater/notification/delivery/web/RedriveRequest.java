@@ -1,14 +1,14 @@
 package io.highwater.notification.delivery.web;
 
-import io.highwater.outbox.web.RefusedRequestException;
-import io.highwater.outbox.web.Texts;
-import io.highwater.outbox.web.Violation;
-import java.util.ArrayList;
-import java.util.List;
+import io.highwater.outbox.web.Between;
+import io.highwater.outbox.web.Text;
+import io.highwater.outbox.web.Unquoted;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.NotNull;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.ResponseStatus;
 
 /// Body of a redrive.
 ///
@@ -18,13 +18,16 @@ import org.springframework.http.HttpStatus;
 /// @param limit         most deliveries at once, the oldest first; 1000 when absent
 /// @param reason        why; required unless it is a dry run
 /// @param operator      name of the operator; "operator" when absent
+@ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
 record RedriveRequest(
-        @Nullable DeadLetterSelection selection,
+        @NotNull(message = "must be given; \\{\\} selects every dead letter")
+        DeadLetterSelection selection,
+
         @Nullable Boolean dryRun,
-        @Nullable Integer ratePerSecond,
-        @Nullable Integer limit,
-        @Nullable String reason,
-        @Nullable String operator) {
+        @Between(min = 1, max = MAX_RATE) @Nullable Integer ratePerSecond,
+        @Between(min = 1, max = MAX_DELIVERIES) @Nullable Integer limit,
+        @Text(max = MAX_REASON_CHARS) @Nullable String reason,
+        @Text(max = MAX_OPERATOR_CHARS) @Nullable String operator) {
     private static final int MAX_RATE = 1_000;
     private static final int DEFAULT_RATE = 10;
     private static final int MAX_DELIVERIES = 10_000;
@@ -52,33 +55,13 @@ record RedriveRequest(
         return Objects.requireNonNullElse(reason, "");
     }
 
-    /// The selection of a request in order.
-    ///
-    /// @throws RefusedRequestException with everything that is wrong
-    DeadLetterSelection validSelection() {
-        var violations = new ArrayList<Violation>();
-        if (selection == null) {
-            violations.add(new Violation("selection", "must be given; {} selects every dead letter"));
-        }
-        outside("ratePerSecond", rate(), MAX_RATE).ifPresent(violations::add);
-        outside("limit", most(), MAX_DELIVERIES).ifPresent(violations::add);
-        if (why().isBlank() && !isDryRun()) {
-            violations.add(new Violation("reason", "must be given: it is kept for those who ask later"));
-        }
-        Texts.violationOf("reason", why(), MAX_REASON_CHARS).ifPresent(violations::add);
-        if (who().isBlank()) {
-            violations.add(new Violation("operator", "must not be blank"));
-        }
-        Texts.violationOf("operator", who(), MAX_OPERATOR_CHARS).ifPresent(violations::add);
-        if (selection == null || !violations.isEmpty()) {
-            throw new RefusedRequestException(HttpStatus.UNPROCESSABLE_CONTENT, List.copyOf(violations));
-        }
-        return selection;
+    @AssertTrue(message = "must be given: it is kept for those who ask later", payload = Unquoted.class)
+    boolean hasReason() {
+        return isDryRun() || !why().isBlank();
     }
 
-    private static Optional<Violation> outside(String field, int value, int most) {
-        return value >= 1 && value <= most
-                ? Optional.empty()
-                : Optional.of(new Violation(field, "must be between 1 and " + most, value));
+    @AssertTrue(message = "must not be blank", payload = Unquoted.class)
+    boolean hasOperator() {
+        return !who().isBlank();
     }
 }

@@ -10,11 +10,11 @@ import io.highwater.notification.preferences.web.PreferencesBody.QuietHoursBody;
 import io.highwater.notification.template.Languages;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Violation;
-import java.time.DateTimeException;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,13 +24,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/// Reads what a user chose, and collects everything that is wrong with it.
+/// Reads what a user chose. It looks up channels, events, languages and addresses, which depend on the running service,
+/// and collects everything that is wrong with them.
 ///
 /// Thread-safety: none; one per body.
 final class ChoicesReader {
     private static final int SHOWN_CHARS = 64;
-    /// More than there are channels or events. A longer list is refused as a whole, not for each of its entries.
-    private static final int MAX_ENTRIES = 100;
+    private static final List<String> FIELDS = List.of("channels", "channelOrder", "optOut", "quietHours", "language");
 
     private static final String CHANNELS = "one of " + Arrays.toString(Channel.values());
 
@@ -48,14 +48,18 @@ final class ChoicesReader {
         this.providers = providers;
     }
 
-    /// @throws RefusedRequestException with everything that is wrong
-    Choices read(PreferencesBody body) {
+    /// @param malformed what the body's constraints have found
+    /// @throws RefusedRequestException with everything that is wrong, in the order of the body
+    Choices read(PreferencesBody body, List<Violation> malformed) {
+        violations.addAll(malformed);
         var contacts = contacts(body.channels());
-        var order = channelOrder(Objects.requireNonNullElse(body.channelOrder(), List.of()));
-        var optOut = optOut(Objects.requireNonNullElse(body.optOut(), List.of()));
+        var order = channelOrder(entries(body.channelOrder()));
+        var optOut = optOut(entries(body.optOut()));
         var quietHours = body.quietHours() == null ? null : quietHours(body.quietHours());
         var language = language(Objects.requireNonNullElse(body.language(), Choices.DEFAULT_LANGUAGE));
         if (!violations.isEmpty()) {
+            violations.sort(Comparator.comparingInt(
+                    violation -> FIELDS.indexOf(violation.field().split("[.\\[]")[0])));
             throw new RefusedRequestException(HttpStatus.UNPROCESSABLE_CONTENT, violations);
         }
         return new Choices(contacts, order, optOut, quietHours, language);
@@ -63,11 +67,7 @@ final class ChoicesReader {
 
     private Map<Channel, Contact> contacts(@Nullable Map<String, @Nullable ChannelBody> channels) {
         var contacts = new EnumMap<Channel, Contact>(Channel.class);
-        if (channels == null) {
-            refuse("channels", "must be given, and may be empty", null);
-            return contacts;
-        }
-        if (isTooLong("channels", channels.size())) {
+        if (channels == null || channels.size() > PreferencesBody.MAX_ENTRIES) {
             return contacts;
         }
         channels.forEach((name, body) -> {
@@ -97,9 +97,7 @@ final class ChoicesReader {
 
     private List<Channel> channelOrder(List<@Nullable String> names) {
         var order = new LinkedHashSet<Channel>();
-        if (isTooLong("channelOrder", names.size())) {
-            return List.of();
-        }
+
         for (var i = 0; i < names.size(); i++) {
             var name = Objects.requireNonNullElse(names.get(i), "");
             var channel = Channel.named(name);
@@ -114,9 +112,7 @@ final class ChoicesReader {
 
     private Set<String> optOut(List<@Nullable String> names) {
         var optOut = new LinkedHashSet<String>();
-        if (isTooLong("optOut", names.size())) {
-            return optOut;
-        }
+
         for (var i = 0; i < names.size(); i++) {
             var name = Objects.requireNonNullElse(names.get(i), "");
             if (events.contains(name)) {
@@ -129,12 +125,13 @@ final class ChoicesReader {
     }
 
     private @Nullable QuietHours quietHours(QuietHoursBody body) {
-        var from = time("quietHours.from", body.from());
-        var until = time("quietHours.until", body.until());
         var zone = zone(body.timeZone());
-        if (from == null || until == null || zone == null) {
+        if (zone == null
+                || violations.stream().anyMatch(violation -> violation.field().startsWith("quietHours."))) {
             return null;
         }
+        var from = LocalTime.parse(body.from());
+        var until = LocalTime.parse(body.until());
         if (from.equals(until)) {
             refuse(
                     "quietHours.until",
@@ -143,18 +140,6 @@ final class ChoicesReader {
             return null;
         }
         return new QuietHours(from, until, zone);
-    }
-
-    private @Nullable LocalTime time(String field, @Nullable String text) {
-        try {
-            if (text != null && text.matches("[0-9]{2}:[0-9]{2}")) {
-                return LocalTime.parse(text);
-            }
-        } catch (DateTimeException _) {
-            // 25:00: refused below with the rest.
-        }
-        refuse(field, "must be a time of the day such as 22:30", text);
-        return null;
     }
 
     private @Nullable ZoneId zone(@Nullable String name) {
@@ -172,11 +157,9 @@ final class ChoicesReader {
         });
     }
 
-    private boolean isTooLong(String field, int entries) {
-        if (entries > MAX_ENTRIES) {
-            refuse(field, "must have at most %s entries".formatted(MAX_ENTRIES), null);
-        }
-        return entries > MAX_ENTRIES;
+    /// None of a list that is refused as a whole.
+    private static List<@Nullable String> entries(@Nullable List<@Nullable String> list) {
+        return list == null || list.size() > PreferencesBody.MAX_ENTRIES ? List.of() : list;
     }
 
     private void refuse(String field, String reason, @Nullable String value) {

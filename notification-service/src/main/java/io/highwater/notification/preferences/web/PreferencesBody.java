@@ -5,6 +5,11 @@ import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.Contact;
 import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.QuietHours;
+import io.highwater.outbox.web.Unquoted;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.time.LocalTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,21 +26,38 @@ import org.jspecify.annotations.Nullable;
 ///  "language": "de"}
 /// ```
 ///
-/// The texts are checked by [ChoicesReader], which says more than a decoder would.
+/// The constraints give its shape. [ChoicesReader] looks up the names and addresses.
 record PreferencesBody(
-        @Nullable Map<String, @Nullable ChannelBody> channels,
-        @Nullable List<@Nullable String> channelOrder,
-        @Nullable List<@Nullable String> optOut,
-        @Nullable QuietHoursBody quietHours,
+        @NotNull(message = "must be given, and may be empty")
+        @Size(max = MAX_ENTRIES, message = TOO_LONG, payload = Unquoted.class)
+        Map<String, @Nullable ChannelBody> channels,
+
+        @Size(max = MAX_ENTRIES, message = TOO_LONG, payload = Unquoted.class) @Nullable
+        List<@Nullable String> channelOrder,
+
+        @Size(max = MAX_ENTRIES, message = TOO_LONG, payload = Unquoted.class) @Nullable
+        List<@Nullable String> optOut,
+
+        @Valid @Nullable QuietHoursBody quietHours,
         @Nullable String language) {
+    /// More than there are channels or events. A longer list is refused as a whole, not for each of its entries.
+    static final int MAX_ENTRIES = 100;
+
+    private static final String TOO_LONG = "must have at most {max} entries";
+    private static final String TIME = "^([01][0-9]|2[0-3]):[0-5][0-9]$";
+    private static final String NO_TIME = "must be a time of the day such as 22:30";
 
     record ChannelBody(boolean enabled, @Nullable String address) {}
 
     /// @param from     `HH:mm`, as is `until`
     /// @param timeZone IANA name
     record QuietHoursBody(
-            @Nullable String from,
-            @Nullable String until,
+            @NotNull(message = NO_TIME) @Pattern(regexp = TIME, message = NO_TIME)
+            String from,
+
+            @NotNull(message = NO_TIME) @Pattern(regexp = TIME, message = NO_TIME)
+            String until,
+
             @Nullable String timeZone) {
         static QuietHoursBody of(QuietHours hours) {
             return new QuietHoursBody(

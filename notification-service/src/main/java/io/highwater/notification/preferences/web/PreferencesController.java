@@ -7,9 +7,12 @@ import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.notification.template.Templates;
 import io.highwater.outbox.web.EntityTags;
-import io.highwater.outbox.web.UserIds;
+import io.highwater.outbox.web.UserId;
+import io.highwater.outbox.web.Violations;
 import io.highwater.rest.Caller;
+import jakarta.validation.Valid;
 import org.springframework.http.ResponseEntity;
+import org.springframework.validation.Errors;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -34,17 +37,19 @@ class PreferencesController {
     }
 
     @GetMapping
-    ResponseEntity<PreferencesBody> get(@PathVariable String userId) {
-        return answer(preferences.latest(Caller.current().own(UserIds.valid(userId))));
+    ResponseEntity<PreferencesBody> get(@PathVariable @UserId String userId) {
+        return answer(preferences.latest(Caller.current().own(userId)));
     }
 
     @PutMapping
     ResponseEntity<PreferencesBody> put(
-            @PathVariable String userId,
-            @RequestBody PreferencesBody body,
+            @PathVariable @UserId String userId,
+            @Valid @RequestBody PreferencesBody body,
+            Errors errors,
             @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
-        Caller.current().own(UserIds.valid(userId));
-        var choices = new ChoicesReader(templates.events(), templates.languages(), providers).read(body);
+        Caller.current().own(userId);
+        var choices = new ChoicesReader(templates.events(), templates.languages(), providers)
+                .read(body, Violations.of(errors));
         try {
             return answer(
                     preferences.change(userId, choices, version -> EntityTags.allow(ifMatch, String.valueOf(version))));

@@ -6,14 +6,17 @@ import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.Orders;
 import io.highwater.order.ordering.ServeCustomer;
 import io.highwater.outbox.web.RefusedRequestException;
-import io.highwater.outbox.web.Texts;
+import io.highwater.outbox.web.Text;
 import io.highwater.outbox.web.Violation;
+import io.highwater.outbox.web.Violations;
 import io.highwater.rest.Caller;
+import jakarta.validation.Valid;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.validation.Errors;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -36,23 +39,25 @@ class CustomerController {
     }
 
     /// Body of both requests; it may be left out.
-    record Wish(@Nullable String reason) {
-        static String reasonOf(@Nullable Wish wish) {
-            var reason = wish == null || wish.reason() == null ? "" : wish.reason();
-            return Texts.valid("reason", reason, MAX_REASON_CHARS);
+    record Wish(@Text(max = MAX_REASON_CHARS) @Nullable String reason) {
+        static String reasonOf(@Nullable Wish wish, Errors errors) {
+            Violations.refuse(errors);
+            return wish == null || wish.reason() == null ? "" : wish.reason();
         }
     }
 
     /// Cancels an order that is not yet paid.
     @PostMapping("/cancel")
-    ResponseEntity<OrderResource> cancel(@PathVariable UUID id, @RequestBody(required = false) @Nullable Wish wish) {
-        return answer(id, customers.cancel(own(id), Wish.reasonOf(wish)));
+    ResponseEntity<OrderResource> cancel(
+            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
+        return answer(id, customers.cancel(own(id), Wish.reasonOf(wish, errors)));
     }
 
     /// Sends a shipped order back: its goods to the shelf, the money to the customer.
     @PostMapping("/return")
-    ResponseEntity<OrderResource> giveBack(@PathVariable UUID id, @RequestBody(required = false) @Nullable Wish wish) {
-        return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish)));
+    ResponseEntity<OrderResource> giveBack(
+            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
+        return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish, errors)));
     }
 
     private UUID own(UUID id) {

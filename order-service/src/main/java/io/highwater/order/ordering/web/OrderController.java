@@ -6,11 +6,13 @@ import io.highwater.order.ordering.Orders;
 import io.highwater.order.ordering.PlaceOrder;
 import io.highwater.order.ordering.Placement;
 import io.highwater.outbox.UuidV7;
-import io.highwater.outbox.web.Limits;
+import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.UserIds;
 import io.highwater.outbox.web.Violation;
 import io.highwater.rest.Caller;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -39,7 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
 @RequestMapping("/orders")
 class OrderController {
     private static final int MAX_LIMIT = 100;
-    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[\\x21-\\x7e]{1,200}");
+    private static final String KEY_FORM = "^[\\x21-\\x7e]{1,200}$";
+    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile(KEY_FORM);
 
     private final PlaceOrder placeOrder;
     private final Orders orders;
@@ -57,15 +60,16 @@ class OrderController {
 
     @PostMapping
     ResponseEntity<OrderResource> place(
-            @RequestBody PlaceOrderRequest request,
-            @RequestHeader(name = "Idempotency-Key", required = false) @Nullable String key) {
-        var order = request.validated();
+            @Valid @RequestBody PlaceOrderRequest request,
+            @RequestHeader(name = "Idempotency-Key", required = false) @Schema(pattern = KEY_FORM) @Nullable
+                    String key) {
+        var order = request.purchase();
         Caller.current().own(order.userId());
         var placed = key == null ? place(order) : placeOnce(key, order);
         return ResponseEntity.created(URI.create("/orders/" + placed.orderId())).body(placed);
     }
 
-    private OrderResource placeOnce(String key, PlaceOrderRequest.Valid order) {
+    private OrderResource placeOnce(String key, PlaceOrderRequest.Purchase order) {
         if (!IDEMPOTENCY_KEY.matcher(key).matches()) {
             throw new RefusedRequestException(
                     HttpStatus.BAD_REQUEST,
@@ -75,7 +79,7 @@ class OrderController {
         return json.readValue(answer, OrderResource.class);
     }
 
-    private OrderResource place(PlaceOrderRequest.Valid order) {
+    private OrderResource place(PlaceOrderRequest.Purchase order) {
         var id = UuidV7.next(clock);
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
             return switch (placeOrder.handle(id, order.userId(), order.items())) {
@@ -119,9 +123,9 @@ class OrderController {
     @GetMapping
     OrderPage list(
             @RequestParam(defaultValue = "") String userId,
-            @RequestParam(defaultValue = "20") int limit,
+            @RequestParam(defaultValue = "20") @Between(min = 1, max = MAX_LIMIT) int limit,
             @RequestParam(defaultValue = "") String cursor) {
-        Limits.valid(limit, MAX_LIMIT);
+
         // One more than asked for tells whether there is another page.
         var oneMore = Limit.of(limit + 1);
         var before = Cursor.parse(cursor);
@@ -135,7 +139,7 @@ class OrderController {
         return new OrderPage(page, next);
     }
 
-    private String fingerprint(PlaceOrderRequest.Valid order) {
+    private String fingerprint(PlaceOrderRequest.Purchase order) {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(json.writeValueAsBytes(order));
             return HexFormat.of().formatHex(digest);

@@ -1,69 +1,61 @@
 package io.highwater.order.ordering.web;
 
 import io.highwater.order.ordering.PlaceOrder;
-import io.highwater.outbox.web.RefusedRequestException;
-import io.highwater.outbox.web.UserIds;
-import io.highwater.outbox.web.Violation;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.highwater.outbox.web.Between;
+import io.highwater.outbox.web.UserId;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
+import java.util.Objects;
 
-/// Body of `POST /orders`, as it came: anything may be missing.
-record PlaceOrderRequest(@Nullable String userId, @Nullable List<@Nullable LineRequest> lines) {
-    static final int MAX_LINES = 50;
-    static final int MAX_QUANTITY = 1000;
-    private static final Pattern SKU = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+/// Body of `POST /orders`. Until it is validated, anything may be missing.
+record PlaceOrderRequest(
+        @NotNull @UserId String userId,
 
-    record LineRequest(@Nullable String sku, @Nullable Integer quantity) {}
+        @NotNull(message = LINES) @Size(min = 1, max = MAX_LINES, message = LINES)
+        List<LineRequest> lines) {
+    private static final int MAX_LINES = 50;
+    private static final int MAX_QUANTITY = 1000;
+    private static final String LINES = "must hold 1 to " + MAX_LINES + " lines";
+    private static final String SKU = "must be 1 to 64 letters, digits or . _ -";
 
-    /// Everything that is wrong with it is said at once.
-    Valid validated() {
-        var violations = new ArrayList<Violation>();
-        var user = userId == null ? "" : userId;
-        UserIds.violationOf(user).ifPresent(violations::add);
-        var items = items(violations);
-        if (!violations.isEmpty()) {
-            throw new RefusedRequestException(HttpStatus.BAD_REQUEST, violations);
+    record LineRequest(
+            @NotNull(message = SKU) @Pattern(regexp = "^[A-Za-z0-9._-]{1,64}$", message = SKU)
+            String sku,
+
+            @NotNull(message = "must be between 1 and " + MAX_QUANTITY) @Between(min = 1, max = MAX_QUANTITY)
+            Integer quantity) {
+        @SuppressWarnings("NullAway") // as Jackson reads {}
+        private static final LineRequest EMPTY = new LineRequest(null, null);
+
+        PlaceOrder.Item item() {
+            return new PlaceOrder.Item(sku, quantity);
         }
-        return new Valid(user, items);
     }
 
-    private List<PlaceOrder.Item> items(List<Violation> violations) {
-        if (lines == null || lines.isEmpty() || lines.size() > MAX_LINES) {
-            violations.add(new Violation(
-                    "lines",
-                    "must hold 1 to %s lines".formatted(MAX_LINES),
-                    lines == null ? null : lines.size() + " lines"));
-            return List.of();
+    /// What is ordered. Its JSON is the fingerprint that is stored with an idempotency key.
+    record Purchase(String userId, List<PlaceOrder.Item> items) {}
+
+    /// A missing user or line is told what it must look like.
+    PlaceOrderRequest {
+        userId = Objects.requireNonNullElse(userId, "");
+        if (lines != null) {
+            lines = lines.stream()
+                    .map(line -> Objects.requireNonNullElse(line, LineRequest.EMPTY))
+                    .toList();
         }
-        var items = new ArrayList<PlaceOrder.Item>();
-        var seen = new HashSet<String>();
-        for (var i = 0; i < lines.size(); i++) {
-            var line = lines.get(i);
-            var item = item(line == null ? new LineRequest(null, null) : line, "lines[%s].".formatted(i), violations);
-            if (!item.sku().isEmpty() && !seen.add(item.sku())) {
-                violations.add(new Violation("lines[%s].sku".formatted(i), "is named by an earlier line", item.sku()));
-            }
-            items.add(item);
-        }
-        return items;
     }
 
-    private static PlaceOrder.Item item(LineRequest line, String path, List<Violation> violations) {
-        var sku = line.sku() == null ? "" : line.sku();
-        if (!SKU.matcher(sku).matches()) {
-            violations.add(new Violation(path + "sku", "must be 1 to 64 letters, digits or . _ -", line.sku()));
-        }
-        var quantity = line.quantity() == null ? 0 : line.quantity();
-        if (quantity < 1 || quantity > MAX_QUANTITY) {
-            violations.add(new Violation(
-                    path + "quantity", "must be between 1 and %s".formatted(MAX_QUANTITY), line.quantity()));
-        }
-        return new PlaceOrder.Item(sku, quantity);
+    /// The lines that are validated. Too many are refused as a whole, because a megabyte holds 300,000 faulty ones.
+    @DistinctSkus
+    List<@Valid LineRequest> getLines() {
+        return lines == null || lines.size() > MAX_LINES ? List.of() : lines;
     }
 
-    record Valid(String userId, List<PlaceOrder.Item> items) {}
+    /// Of a valid request.
+    Purchase purchase() {
+        return new Purchase(userId, getLines().stream().map(LineRequest::item).toList());
+    }
 }

@@ -1,8 +1,9 @@
 package io.highwater.payment.credit.web;
 
+import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.EntityTags;
 import io.highwater.outbox.web.RefusedRequestException;
-import io.highwater.outbox.web.UserIds;
+import io.highwater.outbox.web.UserId;
 import io.highwater.outbox.web.Violation;
 import io.highwater.payment.credit.Credit;
 import io.highwater.payment.credit.CreditSettings;
@@ -11,8 +12,9 @@ import io.highwater.payment.credit.Payment;
 import io.highwater.payment.credit.Payments;
 import io.highwater.payment.credit.SetLimit;
 import io.highwater.rest.Caller;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -42,23 +44,18 @@ class CreditController {
 
     /// Also answers for customers without an order.
     @GetMapping("/customers/{userId}/credit")
-    ResponseEntity<CreditResource> credit(@PathVariable String userId) {
-        return answer(credits.findById(Caller.current().own(UserIds.valid(userId)))
+    ResponseEntity<CreditResource> credit(@PathVariable @UserId String userId) {
+        return answer(credits.findById(Caller.current().own(userId))
                 .orElseGet(() -> new Credit(userId, settings.defaultCredit())));
     }
 
     @PutMapping("/customers/{userId}/credit")
     ResponseEntity<CreditResource> setLimit(
-            @PathVariable String userId,
-            @RequestBody LimitRequest request,
+            @Valid @RequestBody LimitRequest request,
+            @PathVariable @UserId String userId,
             @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
-        var limit = request.limitCents();
-        if (limit == null || limit < 0 || limit > MAX_LIMIT_CENTS) {
-            throw new RefusedRequestException(
-                    HttpStatus.BAD_REQUEST,
-                    new Violation("limitCents", "must be between 0 and %s".formatted(MAX_LIMIT_CENTS), limit));
-        }
-        return setLimit.handle(UserIds.valid(userId), limit, credit -> EntityTags.allow(ifMatch, version(credit)))
+        long limit = request.limitCents();
+        return setLimit.handle(userId, limit, credit -> EntityTags.allow(ifMatch, version(credit)))
                 .map(CreditController::answer)
                 .orElseThrow(() -> EntityTags.refusal(ifMatch));
     }
@@ -82,7 +79,9 @@ class CreditController {
     }
 
     /// Body of a limit, as it came.
-    record LimitRequest(@Nullable Long limitCents) {}
+    record LimitRequest(
+            @NotNull(message = "must be between 0 and " + MAX_LIMIT_CENTS) @Between(min = 0, max = MAX_LIMIT_CENTS)
+            Long limitCents) {}
 
     /// A payment as its readers see it.
     record PaymentResource(UUID sagaId, UUID orderId, String userId, long amountCents, Payment.State state) {
