@@ -30,6 +30,7 @@
     <module>order-insights</module>
     <module>connect-worker</module>
     <module>examples/best-sellers</module>
+    <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
     <module>console</module>
     <module>runner</module>

@@ -1,0 +1,33 @@
+package io.highwater.examples.library;
+
+import io.highwater.outbox.Outbox;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// What was added: an event that leaves with its transaction, and a listener that handles it once.
+@RestController
+class Loans {
+    private final Books books;
+    private final Outbox outbox;
+
+    Loans(Books books, Outbox outbox) {
+        this.books = books;
+        this.outbox = outbox;
+    }
+
+    @PostMapping("/books/{bookId}/loans/{reader}")
+    @Transactional
+    public int lend(@PathVariable long bookId, @PathVariable String reader) {
+        var left = books.existing(bookId).lend();
+        outbox.append("loans", reader, new BookLent(bookId, reader));
+        return left;
+    }
+
+    @KafkaListener(groupId = "readers", topics = "loans")
+    void on(BookLent loan) {
+        books.existing(loan.bookId()).note(loan.reader());
+    }
+}

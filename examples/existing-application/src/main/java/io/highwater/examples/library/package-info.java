@@ -1,0 +1,5 @@
+/// A lending library that was there before the outbox. Only `Loans` and `BookLent` know of Highwater.
+@NullMarked
+package io.highwater.examples.library;
+
+import org.jspecify.annotations.NullMarked;
