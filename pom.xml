@@ -32,6 +32,7 @@
     <module>examples/best-sellers</module>
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
+    <module>examples/trip-saga</module>
     <module>console</module>
     <module>runner</module>
     <module>system-tests</module>

@@ -8,7 +8,8 @@ import java.util.Map;
 /// @param deadline    of the whole saga until its pivot is sent; when it passes, the saga compensates
 /// @param undecided   for actions that can be compensated
 /// @param mustSucceed for the pivot, what follows it, compensations and the rejection: there is no other way out
-/// @param steps       by step name, for actions whose patience differs from the above
+/// @param steps       by step name, for actions whose patience differs from the above. Definitions may share a
+///                    timing, so a name that one of them lacks is no error
 public record Timing(Duration deadline, Patience undecided, Patience mustSucceed, Map<String, Patience> steps) {
     /// Five minutes in all; four attempts in 130 seconds for an undecided action; else twenty in about 80 minutes.
     public static final Timing DEFAULT = new Timing(

@@ -1,0 +1,40 @@
+package io.highwater.examples.trips;
+
+import io.highwater.contracts.MessageType;
+import java.util.UUID;
+
+/// What the agency and its partners say to each other.
+final class Messages {
+    static final String COMMANDS = "trip_commands";
+    static final String REPLIES = "trip_replies";
+
+    private Messages() {}
+
+    /// @param item `flight`, `hotel` or `car`
+    @MessageType("Book.v1")
+    record Book(UUID sagaId, String trip, String item, String destination) {}
+
+    @MessageType("Cancel.v1")
+    record Cancel(UUID sagaId, String item) {}
+
+    @MessageType("Charge.v1")
+    record Charge(UUID sagaId, long cents) {}
+
+    /// Replies need not name their saga or their step: their key and their cause do.
+    sealed interface Reply {}
+
+    @MessageType("Booked.v1")
+    record Booked(UUID number) implements Reply {}
+
+    @MessageType("SoldOut.v1")
+    record SoldOut(String item) implements Reply {}
+
+    @MessageType("Cancelled.v1")
+    record Cancelled() implements Reply {}
+
+    @MessageType("Charged.v1")
+    record Charged() implements Reply {}
+
+    @MessageType("Declined.v1")
+    record Declined(String why) implements Reply {}
+}

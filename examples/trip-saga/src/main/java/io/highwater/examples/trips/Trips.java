@@ -1,0 +1,56 @@
+package io.highwater.examples.trips;
+
+import io.highwater.saga.SagaEnded;
+import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.SagaStatus;
+import java.util.UUID;
+import org.springframework.context.event.EventListener;
+import org.springframework.http.ResponseEntity;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The agency's desk: takes a trip, and tells how it stands.
+@RestController
+class Trips {
+    private final Sagas sagas;
+    private final JdbcClient jdbc;
+
+    Trips(Sagas sagas, JdbcClient jdbc) {
+        this.sagas = sagas;
+        this.jdbc = jdbc;
+    }
+
+    /// The row, the saga and its first commands are committed together.
+    @PostMapping("/trips")
+    @Transactional
+    String book(@RequestParam String destination, @RequestParam long priceCents) {
+        var trip = new Trip(UUID.randomUUID().toString(), destination, priceCents);
+        jdbc.sql("INSERT INTO trip VALUES (?, 'PENDING')").param(trip.id()).update();
+        sagas.start(TripSagas.TYPE, trip.id(), trip);
+        return trip.id();
+    }
+
+    @GetMapping("/trips/{id}")
+    ResponseEntity<String> status(@PathVariable UUID id) {
+        return ResponseEntity.of(jdbc.sql("SELECT status FROM trip WHERE id = ?")
+                .param(id.toString())
+                .query(String.class)
+                .optional());
+    }
+
+    /// Runs in the transaction that ends the saga.
+    @EventListener
+    void on(SagaEnded saga) {
+        var status = saga.status() == SagaStatus.COMPLETED
+                ? "BOOKED"
+                : saga.failure().reason();
+        jdbc.sql("UPDATE trip SET status = ? WHERE id = ?")
+                .params(status, saga.businessKey())
+                .update();
+    }
+}

@@ -1,0 +1,5 @@
+/// A travel agency that books trips by a saga. Start with [TripSagas].
+@NullMarked
+package io.highwater.examples.trips;
+
+import org.jspecify.annotations.NullMarked;

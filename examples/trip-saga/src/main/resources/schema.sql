@@ -1,0 +1,11 @@
+CREATE TABLE IF NOT EXISTS trip (
+    id     text PRIMARY KEY,
+    status text NOT NULL
+);
+
+-- The partners' table.
+CREATE TABLE IF NOT EXISTS booking (
+    number uuid PRIMARY KEY,
+    trip   text NOT NULL,
+    item   text NOT NULL
+);
