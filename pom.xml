@@ -33,6 +33,7 @@
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
     <module>examples/trip-saga</module>
+    <module>examples/tested-with-kit</module>
     <module>console</module>
     <module>runner</module>
     <module>system-tests</module>

@@ -75,7 +75,7 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     }
 
     /// The reader has got something from the log: what follows belongs to one batch.
-    synchronized void readerGoesOn() {
+    synchronized void readerResumes() {
         reading = true;
     }
 

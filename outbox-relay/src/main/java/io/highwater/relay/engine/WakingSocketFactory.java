@@ -13,25 +13,25 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Sockets to the database on which a look for the next message lasts until there is one.
+/// Sockets to the database on which a poll for the next message lasts until there is one.
 ///
-/// The connector does not wait for the log: it looks whether something has come, and sleeps after five looks in vain.
-/// The driver looks by reading with a time-out of a millisecond. Together that costs a percent of a core for each
+/// The connector does not wait for the log: it polls whether something has come, and sleeps after five empty polls.
+/// The driver polls by reading with a time-out of a millisecond. Together that costs a percent of a core for each
 /// idle source, and rows that come during the sleep wait for its end. With a longer time-out the thread really
-/// sleeps, and the first byte wakes it. Should a driver look otherwise one day, only that is lost.
+/// sleeps, and the first byte wakes it. Should a driver poll differently one day, only that is lost.
 ///
-/// A look also says that everything before it has been read, which makes it a batch of the {@link WakingQueue}. And
-/// looks keep a small distance: the first row after a pause is read at once, and those that follow it closely are
+/// A poll also says that everything before it has been read, which makes it a batch of the {@link WakingQueue}. And
+/// polls keep a small distance: the first row after a pause is read at once, and those that follow it closely are
 /// read together.
 ///
 /// Made by the driver; named in its property `socketFactory`, and the slot in `socketFactoryArg`.
 public final class WakingSocketFactory extends SocketFactory {
-    private static final int DRIVERS_LOOK_MS = 1;
+    private static final int DRIVERS_POLL_MS = 1;
 
     /// A stop is noticed after so long.
-    private static final int LONGEST_LOOK_MS = 500;
+    private static final int MAX_POLL_MS = 500;
 
-    private static final long LONGEST_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(LONGEST_LOOK_MS);
+    private static final long MAX_POLL_NS = TimeUnit.MILLISECONDS.toNanos(MAX_POLL_MS);
 
     /// From one wake-up by the log to the next. A row waits no longer than this for the one before it.
     private static final long BETWEEN_WAKE_UPS_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -76,28 +76,28 @@ public final class WakingSocketFactory extends SocketFactory {
     }
 
     private final class WakingSocket extends Socket {
-        private volatile boolean looking;
+        private volatile boolean polling;
 
         @Override
         public void setSoTimeout(int timeoutMs) throws SocketException {
-            looking = timeoutMs == DRIVERS_LOOK_MS;
-            super.setSoTimeout(looking ? LONGEST_LOOK_MS : timeoutMs);
+            polling = timeoutMs == DRIVERS_POLL_MS;
+            super.setSoTimeout(polling ? MAX_POLL_MS : timeoutMs);
         }
 
         @Override
         public InputStream getInputStream() throws IOException {
-            return new LookingStream(super.getInputStream());
+            return new PollingStream(super.getInputStream());
         }
 
-        /// Lets a look end in vain now and then, whatever comes. A database that is told to stop asks again
+        /// Lets a poll return nothing now and then, whatever comes. A database that is told to stop asks again
         /// and again how far the driver has got, and the driver answers for as long as there is a question.
-        /// Only after a look in vain does the connector notice that the database wants to leave, which waits
+        /// Only after an empty poll does the connector notice that the database wants to leave, which waits
         /// for just that.
-        private final class LookingStream extends FilterInputStream {
-            private long lastInVainNs = System.nanoTime();
-            private long lastWakeUpNs = lastInVainNs - BETWEEN_WAKE_UPS_NS;
+        private final class PollingStream extends FilterInputStream {
+            private long lastEmptyPollNs = System.nanoTime();
+            private long lastWakeUpNs = lastEmptyPollNs - BETWEEN_WAKE_UPS_NS;
 
-            private LookingStream(InputStream stream) {
+            private PollingStream(InputStream stream) {
                 super(stream);
             }
 
@@ -109,28 +109,28 @@ public final class WakingSocketFactory extends SocketFactory {
 
             @Override
             public int read(byte[] target, int offset, int length) throws IOException {
-                return looking ? look(target, offset, length) : in.read(target, offset, length);
+                return polling ? poll(target, offset, length) : in.read(target, offset, length);
             }
 
-            private int look(byte[] target, int offset, int length) throws IOException {
+            private int poll(byte[] target, int offset, int length) throws IOException {
                 var queue = WakingQueue.of(slot);
                 if (queue != null) {
                     queue.readerPauses();
                 }
-                if (System.nanoTime() - lastInVainNs > LONGEST_LOOK_NS) {
-                    lastInVainNs = System.nanoTime();
-                    throw new SocketTimeoutException("enough looked");
+                if (System.nanoTime() - lastEmptyPollNs > MAX_POLL_NS) {
+                    lastEmptyPollNs = System.nanoTime();
+                    throw new SocketTimeoutException("poll timed out");
                 }
                 LockSupport.parkNanos(lastWakeUpNs + BETWEEN_WAKE_UPS_NS - System.nanoTime());
                 try {
                     var count = in.read(target, offset, length);
                     lastWakeUpNs = System.nanoTime();
                     if (queue != null) {
-                        queue.readerGoesOn();
+                        queue.readerResumes();
                     }
                     return count;
                 } catch (SocketTimeoutException nothing) {
-                    lastInVainNs = System.nanoTime();
+                    lastEmptyPollNs = System.nanoTime();
                     throw nothing;
                 }
             }

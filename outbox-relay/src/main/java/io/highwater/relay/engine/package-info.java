@@ -1,4 +1,7 @@
-/// What we change about Debezium's PostgreSQL connector: how it waits. Named in the engine's settings, made by it.
+/// Changes how Debezium's PostgreSQL connector waits and makes batches. The engine instantiates these classes by name.
+///
+/// **This package depends on internals** of Debezium and of the PostgreSQL driver, which can change with any release.
+/// The relay's README lists them, and what to check on an upgrade.
 @NullMarked
 package io.highwater.relay.engine;
 

@@ -152,7 +152,7 @@ public final class BatchForwarder implements Forwarder {
         while (true) {
             try {
                 var metadata = acknowledgement.get(ANSWER_EXPECTED_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-                listener.goesOn();
+                listener.resumes();
                 return metadata;
             } catch (java.util.concurrent.TimeoutException _) {
                 topics.stopIfAsked();
@@ -180,7 +180,7 @@ public final class BatchForwarder implements Forwarder {
         listener.quarantined(refusal.reason());
     }
 
-    /// Marks a record whose topic stayed away.
+    /// Marks a record whose topic was missing.
     private static final class MissingTopic extends Exception {
         private MissingTopic(String topic) {
             super("topic %s does not exist".formatted(topic));

@@ -7,7 +7,7 @@ public interface ForwardingListener {
     /// The broker has acknowledged a row that was written at `created`.
     void sent(Instant created);
 
-    /// A row was put aside.
+    /// A row was quarantined.
     void quarantined(Refusal.Reason reason);
 
     /// A batch was read whose oldest row was written at `oldest`; {@link #settled} ends it.
@@ -16,9 +16,9 @@ public interface ForwardingListener {
     /// Everything that was read is acknowledged, and the position is on its way to disk.
     void settled();
 
-    /// The batch in hand waits, for the broker or for a topic. Told again and again while it does.
+    /// The batch in flight waits, for the broker or for a topic. Told again and again while it does.
     void waits(String reason);
 
     /// The broker has taken a record.
-    void goesOn();
+    void resumes();
 }

@@ -71,7 +71,7 @@ final class KnownTopics {
                 }
                 case UNREACHABLE -> {
                     absentSince = null;
-                    listener.waits(topics.trouble());
+                    listener.waits(topics.problem());
                 }
                 case ABSENT -> {
                     absentSince = absentSince == null ? (Long) clock.getAsLong() : absentSince;

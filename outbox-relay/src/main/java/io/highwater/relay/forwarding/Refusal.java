@@ -23,11 +23,11 @@ public record Refusal(Reason reason, String detail, Map<String, String> columns)
         MALFORMED_ROW,
         /// Not a legal topic name, or one of the broker's internal topics.
         INVALID_TOPIC,
-        /// The broker is there and the topic stayed away for longer than `highwater.relay.topic-patience`.
+        /// The broker is there and the topic was missing for longer than `highwater.relay.topic-patience`.
         UNKNOWN_TOPIC,
         /// Larger than the producer or the topic allows.
         TOO_LARGE,
-        /// The broker looked at the record and refused it for good.
+        /// The broker refused the record with an error that is not retriable.
         REFUSED_BY_BROKER
     }
 

@@ -7,7 +7,7 @@ public interface Topics {
     Presence lookUp(String topic);
 
     /// Why the last answer was [Presence#UNREACHABLE], for the person on call.
-    default String trouble() {
+    default String problem() {
         return "the broker does not answer";
     }
 

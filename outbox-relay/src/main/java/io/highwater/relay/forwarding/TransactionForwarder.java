@@ -170,7 +170,7 @@ public final class TransactionForwarder implements Forwarder {
         while (true) {
             try {
                 producer.commitTransaction();
-                listener.goesOn();
+                listener.resumes();
                 return;
             } catch (TimeoutException unanswered) {
                 topics.stopIfAsked();

@@ -21,7 +21,7 @@ final class BrokerTopics implements Topics {
 
     private final Map<String, Object> clientSettings;
     private final String quarantineTopic;
-    private volatile String trouble = "";
+    private volatile String problem = "";
 
     /// @param quarantineTopic the one topic that is the relay's own, and made by it when missing
     BrokerTopics(Map<String, Object> clientSettings, String quarantineTopic) {
@@ -41,7 +41,7 @@ final class BrokerTopics implements Topics {
             }
             return presence;
         } catch (ExecutionException | TimeoutException | KafkaException e) {
-            trouble = Complaint.of(
+            problem = Complaint.of(
                     e,
                     String.valueOf(clientSettings.get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)),
                     String.valueOf(
@@ -54,8 +54,8 @@ final class BrokerTopics implements Topics {
     }
 
     @Override
-    public String trouble() {
-        return trouble;
+    public String problem() {
+        return problem;
     }
 
     private Map<String, Object> withTimeouts() {

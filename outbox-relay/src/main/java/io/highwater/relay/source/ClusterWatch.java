@@ -9,12 +9,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Looks at the cluster when the relay starts, until it can be used: without a row to send, a problem would not be
+/// Probes the cluster when the relay starts, until it can be used: without a row to send, a problem would not be
 /// noticed.
 @Component
 class ClusterWatch implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
     private final ClusterProbe probe;
     private volatile @Nullable Thread watcher;
@@ -37,7 +37,7 @@ class ClusterWatch implements SmartLifecycle {
                     said = complaint.get();
                     LOG.atWarn().log("waiting for the cluster: {}", said);
                 }
-                Thread.sleep(BETWEEN_LOOKS);
+                Thread.sleep(PROBE_INTERVAL);
                 complaint = probe.complaint();
             }
             if (!said.isEmpty()) {

@@ -28,7 +28,7 @@ final class EngineProperties {
         properties.setProperty("database.user", source.user());
         properties.setProperty("database.password", source.password());
         source.driverProperties().forEach((name, value) -> properties.setProperty("driver." + name, value));
-        // Retrying is the supervisor's: an engine that is in trouble ends, and says why.
+        // Retrying is the supervisor's: an engine that fails ends, and says why.
         properties.setProperty("errors.max.retries", "0");
         // An engine that resumes connects twice. The database may need a moment to notice that the first connection is
         // closed, and until then refuses the second one.
@@ -51,7 +51,7 @@ final class EngineProperties {
         properties.setProperty("tombstones.on.delete", "false");
         properties.setProperty("extended.headers.enabled", "false");
         properties.setProperty("skipped.operations", "u,d,t");
-        // A position without its slot: read the kept rows again instead of passing over the gap.
+        // A position without its slot: read the retained rows again instead of passing over the gap.
         properties.setProperty("snapshot.mode", "when_needed");
         properties.setProperty("snapshot.locking.mode", "none");
         properties.setProperty("snapshot.select.statement.overrides", source.table());
@@ -76,8 +76,7 @@ final class EngineProperties {
         properties.setProperty(
                 DurableOffsets.FILE, positionFile(source, settings).toString());
         // After the last batch of a second, and when the engine ends. What is behind the file is sent again only after
-        // a
-        // crash, and only to a cluster without transactions.
+        // a crash, and only to a cluster without transactions.
         properties.setProperty("offset.flush.interval.ms", "1000");
         // Has the engine confirm what is not a row, too. See SourceRelay, which sees to it that there is something.
         properties.setProperty(

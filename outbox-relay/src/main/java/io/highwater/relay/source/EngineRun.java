@@ -22,14 +22,15 @@ final class EngineRun {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
     private static final Duration BETWEEN_CLOSE_ATTEMPTS = Duration.ofMillis(200);
 
-    /// How long a stop waits for the acknowledgements of the batch in hand.
+    /// How long a stop waits for the acknowledgements of the batch in flight.
     private static final Duration LAST_BATCH = Duration.ofSeconds(5);
 
     private final Source source;
     private final Outlet outlet;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
     private final AtomicReference<@Nullable String> error = new AtomicReference<>();
-    /// The batch in hand has it, then the stop: the engine itself would cut the batch off, and the next one repeat it.
+    /// The batch in flight has it, then the stop: the engine itself would cut the batch off, and the next one repeat
+    /// it.
     private final Semaphore turn = new Semaphore(1, true);
 
     private volatile boolean over;

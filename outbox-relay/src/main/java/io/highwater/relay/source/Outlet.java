@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
 record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forwarder forwarder) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
     private static final int ANSWER_WITHIN_MS = 5_000;
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
     /// Of a relay that died, consumers wait so long for what came after it, unless it is back or replaced before.
     private static final int TRANSACTION_TIMEOUT_MS = 15_000;
 
     /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
-    static Optional<String> trouble(RelaySettings settings) {
+    static Optional<String> problem(RelaySettings settings) {
         var client = clientSettings(settings);
         try (var admin = Admin.create(withTimeouts(client))) {
             admin.describeCluster().nodes().get();
@@ -62,7 +62,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
     static Outlet open(Source source, RelaySettings settings, ForwardingListener listener) throws SQLException {
         var client = clientSettings(settings);
         var file = new PositionFile(EngineProperties.positionFile(source, settings));
-        var patience = new Patience(settings.topicPatience(), settings.brokerPatience(), BETWEEN_LOOKS);
+        var patience = new Patience(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
         var topics = new BrokerTopics(client, settings.quarantineTopic());
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
         if (settings.delivery() != Delivery.AT_LEAST_ONCE) {
@@ -97,7 +97,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
             settle(file, positions, admin, producer);
             return Optional.of(producer);
         } catch (ExecutionException | KafkaException failed) {
-            var reason = whyNever(failed instanceof ExecutionException ? failed.getCause() : failed)
+            var reason = permanentReason(failed instanceof ExecutionException ? failed.getCause() : failed)
                     .orElseThrow(() -> new KafkaException(complaint(client, failed), failed));
             if (settings.delivery() == Delivery.EXACTLY_ONCE) {
                 throw new IllegalStateException(
@@ -112,8 +112,8 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
         }
     }
 
-    /// Empty if it may go well another time.
-    private static Optional<String> whyNever(@Nullable Throwable failure) {
+    /// Empty if a retry may succeed.
+    private static Optional<String> permanentReason(@Nullable Throwable failure) {
         return switch (failure) {
             case UnsupportedVersionException _ -> Optional.of("the cluster has no transactions");
             case AuthorizationException forbidden ->

@@ -42,7 +42,7 @@ record PositionFile(Path path) {
             LOG.atWarn()
                     .addKeyValue("file", path)
                     .addKeyValue("error", unreadable)
-                    .log("the position file is unreadable; the kept rows are read again from the start");
+                    .log("the position file is unreadable; the retained rows are read again from the start");
             return Optional.empty();
         }
     }

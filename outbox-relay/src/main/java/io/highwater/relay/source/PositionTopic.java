@@ -47,7 +47,7 @@ final class PositionTopic {
     private static final Map<String, String> NEEDED = Map.of("cleanup.policy", "compact");
 
     /// A start reads everything that is not compacted yet, and the last segment never is.
-    private static final Map<String, String> WISHED =
+    private static final Map<String, String> PREFERRED_CONFIG =
             Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(8 * 1024 * 1024));
 
     /// Another source's transaction may be open in the topic, and hides what comes after it until it times out.
@@ -93,7 +93,7 @@ final class PositionTopic {
             return;
         }
         try {
-            create(admin, WISHED);
+            create(admin, PREFERRED_CONFIG);
         } catch (ExecutionException failed) {
             if (!isAboutSettings(failed.getCause())) {
                 throw failed;

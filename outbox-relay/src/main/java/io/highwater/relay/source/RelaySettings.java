@@ -17,7 +17,7 @@ import org.springframework.util.unit.DataSize;
 /// @param dataDirectory   where the position of each source is kept, one file a source
 /// @param quarantineTopic where rows go that cannot be sent
 /// @param delivery        how often a row may come into the log
-/// @param topicPatience   how long a topic may be missing before its rows are put aside
+/// @param topicPatience   how long a topic may be missing before its rows are quarantined
 /// @param brokerPatience  how long a record may wait for its acknowledgement before a new producer is
 /// tried
 /// @param heartbeatInterval how often an idle source confirms its position, so that PostgreSQL can drop
@@ -25,7 +25,7 @@ import org.springframework.util.unit.DataSize;
 /// @param lagInterval     how often the slot is asked how far behind it is
 /// @param engineMemory    rows of one source that may wait in memory, in bytes
 /// @param producer        settings handed to every producer and admin client as they are; they win over
-///                        those of `highwater.kafka.*`, which all parts share
+///                        those of `highwater.kafka.*`, which all processes share
 /// @param host            PostgreSQL's host, for the sources that name none
 /// @param port            PostgreSQL's port, for the sources that name none
 /// @param user            the relay's role, for the sources that name none

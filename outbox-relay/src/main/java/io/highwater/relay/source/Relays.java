@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /// All sources: begun with the application, halted with it.
 @Component
 public class Relays implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(Relays.class);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
     private final Map<String, SourceRelay> relays = new LinkedHashMap<>();
@@ -29,6 +32,7 @@ public class Relays implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
+        LOG.atInfo().addKeyValue("sources", names()).log("relay starting");
         relays.values().forEach(SourceRelay::begin);
     }
 
@@ -77,7 +81,7 @@ public class Relays implements SmartLifecycle {
         PAUSE,
         /// Go on after a pause.
         RESUME,
-        /// Send every row that is still kept once more.
+        /// Send every retained row once more.
         RESNAPSHOT
     }
 

@@ -10,7 +10,7 @@ import java.util.Properties;
 /// blocks for a few seconds at most.
 public final class SourceDatabase {
     /// The connection of our own last engine may need a moment to end.
-    private static final int LOOKS_AT_TAKEN_SLOT = 10;
+    private static final int CHECKS_OF_ACTIVE_SLOT = 10;
 
     private static final String INVALID_PASSWORD = "28P01";
     private static final String INVALID_AUTHORIZATION = "28000";
@@ -23,7 +23,7 @@ public final class SourceDatabase {
         this.source = source;
     }
 
-    /// What a look at the database found.
+    /// What a probe of the database found.
     ///
     /// @param missing what has to be created first; empty if an engine can be started
     /// @param slot    the state of the source's replication slot
@@ -39,30 +39,31 @@ public final class SourceDatabase {
         ABSENT,
         PRESENT,
         /// Another process reads from it and keeps it until it disconnects.
-        TAKEN,
+        ACTIVE,
         /// PostgreSQL has dropped log that the slot needed: it can never be read from again.
         LOST
     }
 
     /// What keeps the relay from reading this source, in one sentence; empty if nothing does.
     public Optional<String> obstacle() {
-        return look().missing();
+        return probe().missing();
     }
 
     /// Checks whether an engine could work here.
-    Finding look() {
+    Finding probe() {
         try (var connection = connect()) {
             var slot = slot(connection);
-            for (var look = 1; slot == Slot.TAKEN && look < LOOKS_AT_TAKEN_SLOT; look++) {
+            for (var check = 1; slot == Slot.ACTIVE && check < CHECKS_OF_ACTIVE_SLOT; check++) {
                 text(connection, "SELECT pg_sleep(0.1)");
                 slot = slot(connection);
             }
-            if (slot == Slot.TAKEN) {
+            if (slot == Slot.ACTIVE) {
                 return Finding.notYet("another relay reads from slot %s".formatted(source.slot()));
             }
+            // A lost slot is dropped next, which needs the same privilege and reports its own failure.
             var missing = new Prerequisites(source, connection)
                     .firstMissing(slot == Slot.PRESENT)
-                    .or(this::replicationRefusal);
+                    .or(slot == Slot.LOST ? Optional::empty : this::replicationRefusal);
             return missing.isPresent() ? Finding.notYet(missing.get()) : new Finding(Optional.empty(), slot);
         } catch (SQLException failed) {
             return Finding.notYet(explain(failed));
@@ -95,11 +96,11 @@ public final class SourceDatabase {
     }
 
     private Slot slot(Connection connection) throws SQLException {
-        var query = "SELECT coalesce((SELECT CASE WHEN active THEN 'taken' ELSE coalesce(wal_status, 'reserved') END"
+        var query = "SELECT coalesce((SELECT CASE WHEN active THEN 'active' ELSE coalesce(wal_status, 'reserved') END"
                 + " FROM pg_replication_slots WHERE slot_name = '%s'), 'absent')".formatted(source.slot());
         return switch (text(connection, query)) {
             case "absent" -> Slot.ABSENT;
-            case "taken" -> Slot.TAKEN;
+            case "active" -> Slot.ACTIVE;
             case "lost" -> Slot.LOST;
             default -> Slot.PRESENT;
         };

@@ -54,7 +54,7 @@ final class SourceProgress implements ForwardingListener {
     public void quarantined(Refusal.Reason reason) {
         quarantinedRows.incrementAndGet();
         Counter.builder("highwater.relay.quarantined")
-                .description("Outbox rows that could not be sent and were put aside")
+                .description("Outbox rows that could not be sent and were quarantined")
                 .tag("source", source.name())
                 .tag("reason", reason.name())
                 .register(meters)
@@ -77,20 +77,20 @@ final class SourceProgress implements ForwardingListener {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
                     .addKeyValue("error", reason)
-                    .log("the rows wait");
+                    .log("delivery is blocked");
         }
         waiting = reason;
     }
 
     @Override
-    public void goesOn() {
+    public void resumes() {
         if (waiting != null) {
-            LOG.atInfo().addKeyValue("source", source.name()).log("the rows flow again");
+            LOG.atInfo().addKeyValue("source", source.name()).log("delivery resumed");
             waiting = null;
         }
     }
 
-    /// The engine is gone, and with it what it had in hand.
+    /// The engine is gone, and with it its batch in flight.
     void engineEnded() {
         oldestPending = null;
         waiting = null;
@@ -114,7 +114,7 @@ final class SourceProgress implements ForwardingListener {
         return waiting;
     }
 
-    /// Age of the oldest row in hand, 0 when there is none.
+    /// Age of the oldest unacknowledged row, 0 when there is none.
     long lagSeconds() {
         var oldest = oldestPending;
         return oldest == null

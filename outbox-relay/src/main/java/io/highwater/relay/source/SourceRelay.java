@@ -63,12 +63,12 @@ final class SourceRelay {
         this.loop = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("relay-" + source.name()).factory());
         this.heals = Counter.builder("highwater.relay.slot.heals")
-                .description("Lost replication slots that were answered by reading the kept rows again")
+                .description("Lost replication slots that were answered by reading the retained rows again")
                 .tag("source", source.name())
                 .register(meters);
         gauge(meters, "highwater.relay.lag.bytes", "Write-ahead log that is not confirmed yet", () -> lagBytes);
-        gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest row in hand", progress::lagSeconds);
-        gauge(meters, "highwater.relay.restarts", "Engines that ended unasked", () -> restarts);
+        gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", progress::lagSeconds);
+        gauge(meters, "highwater.relay.restarts", "Engines that failed and were restarted", () -> restarts);
         gauge(meters, "highwater.relay.streaming", "1 while rows flow", () -> status().isStreaming() ? 1 : 0);
     }
 
@@ -96,7 +96,7 @@ final class SourceRelay {
         var interval = settings.lagInterval().toMillis();
         var _ = loop.scheduleWithFixedDelay(this::measureLag, interval, interval, TimeUnit.MILLISECONDS);
         var beat = settings.heartbeatInterval().toMillis();
-        var _ = loop.scheduleWithFixedDelay(this::letLogGo, beat, beat, TimeUnit.MILLISECONDS);
+        var _ = loop.scheduleWithFixedDelay(this::advanceIdleSlot, beat, beat, TimeUnit.MILLISECONDS);
     }
 
     void pause() {
@@ -107,7 +107,7 @@ final class SourceRelay {
         tell(new Event.Begin());
     }
 
-    /// Sends every row that is still kept once more.
+    /// Sends every retained row once more.
     void resnapshot() {
         tell(new Event.Resnapshot());
     }
@@ -173,7 +173,7 @@ final class SourceRelay {
         }
     }
 
-    /// The loop's last line of defence: a source must not die of a fault in its own shell.
+    /// The loop's last line of defence: a source must not die of a bug in its own event loop.
     @SuppressWarnings("PMD.AvoidCatchingGenericException")
     private void take(Event event) {
         try {
@@ -184,7 +184,7 @@ final class SourceRelay {
             logTransition(before, state);
             effects.forEach(this::perform);
         } catch (RuntimeException fault) {
-            LOG.atError().addKeyValue("source", source.name()).setCause(fault).log("the relay's shell failed");
+            LOG.atError().addKeyValue("source", source.name()).setCause(fault).log("the source's event loop failed");
         }
     }
 
@@ -201,14 +201,14 @@ final class SourceRelay {
     }
 
     private void probe() {
-        var finding = database.look();
+        var finding = database.probe();
         if (finding.missing().isPresent()) {
             take(new Event.Missing(finding.missing().get()));
             return;
         }
-        var trouble = Outlet.trouble(settings);
-        if (trouble.isPresent()) {
-            take(new Event.Missing(trouble.get()));
+        var problem = Outlet.problem(settings);
+        if (problem.isPresent()) {
+            take(new Event.Missing(problem.get()));
             return;
         }
         if (finding.slot() == SourceDatabase.Slot.LOST && !dropLostSlot()) {
@@ -221,7 +221,7 @@ final class SourceRelay {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
                     .addKeyValue("slot", source.slot())
-                    .log("the replication slot is gone; every row that is still kept is sent again");
+                    .log("the replication slot is gone; every retained row is sent again");
         }
         take(new Event.Ready());
     }
@@ -234,7 +234,7 @@ final class SourceRelay {
                     .addKeyValue("source", source.name())
                     .addKeyValue("slot", source.slot())
                     .addKeyValue("error", SourceDatabase.firstLine(failed))
-                    .log("standby servers keep no copy of the slot; after a fail-over the kept rows are sent again");
+                    .log("standby servers keep no copy of the slot; after a failover the retained rows are sent again");
         }
     }
 
@@ -242,10 +242,10 @@ final class SourceRelay {
         try {
             AgreedPosition.forget(position);
         } catch (UncheckedIOException failed) {
-            standStill("the resnapshot cannot begin: %s (%s)".formatted(failed.getMessage(), failed.getCause()));
+            waitAndRetry("the resnapshot cannot begin: %s (%s)".formatted(failed.getMessage(), failed.getCause()));
             return;
         }
-        log("the position is forgotten; the kept rows are read again");
+        log("the position is deleted; the retained rows are read again");
         take(new Event.Forgotten());
     }
 
@@ -254,16 +254,16 @@ final class SourceRelay {
             database.dropSlot();
             return true;
         } catch (SQLException failed) {
-            standStill("slot %s is lost and cannot be dropped: %s"
+            waitAndRetry("slot %s is lost and cannot be dropped: %s"
                     .formatted(source.slot(), SourceDatabase.firstLine(failed)));
             return false;
         }
     }
 
-    /// Nothing is sent until this goes well; it is tried again.
-    private void standStill(String error) {
+    /// Nothing is sent until a retry succeeds.
+    private void waitAndRetry(String error) {
         if (!error.equals(lastMissing)) {
-            warn(error, "nothing is sent until this goes well");
+            warn(error, "nothing is sent until a retry succeeds");
             lastMissing = error;
         }
         take(new Event.Missing(error));
@@ -305,18 +305,18 @@ final class SourceRelay {
         switch (after) {
             case State.Missing(int _, String what) -> {
                 if (!what.equals(lastMissing)) {
-                    log("waits: " + what);
+                    log("waiting: " + what);
                 }
                 lastMissing = what;
             }
             case State.Starting _ -> {
                 lastMissing = null;
-                log("engine starts");
+                log("engine starting");
             }
-            case State.Streaming _ -> log("streams");
+            case State.Streaming _ -> log("streaming");
             case State.BackingOff(int _, String error) -> {
                 progress.engineEnded();
-                warn(error, "engine failed, a new one follows");
+                warn(error, "engine failed; restarting it");
             }
             case State.Halted _ -> {
                 lastMissing = null;
@@ -354,8 +354,8 @@ final class SourceRelay {
     }
 
     /// A source without new rows confirms nothing by itself, and the slot would keep what all databases of the server
-    /// write. Each message is more log for every other source, so a little log is let go only now and then.
-    private void letLogGo() {
+    /// write. Each message is more log for every other source, so a little log is released only now and then.
+    private void advanceIdleSlot() {
         var lag = lagBytes;
         if (!(state instanceof State.Streaming) || lag == null || lag == 0) {
             return;
@@ -367,7 +367,7 @@ final class SourceRelay {
         try {
             walWatch.heartbeat();
         } catch (SQLException failed) {
-            debug(failed, "the log cannot be let go");
+            debug(failed, "the heartbeat cannot be written");
         }
     }
 

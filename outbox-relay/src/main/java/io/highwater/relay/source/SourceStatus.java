@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param delivery   how often a row comes into the log; null before the cluster was asked
 /// @param lagBytes   write-ahead log not yet confirmed; null while unknown
 /// @param lagSeconds age of the oldest row that was read and is not yet acknowledged; 0 when there is none
-/// @param waiting    why the batch in hand waits, for the broker or for a topic; null when it does not
+/// @param waiting    why the batch in flight waits, for the broker or for a topic; null when it does not
 /// @param lastError  the last failure, however long ago; null if there was none
 /// @param restarts   how many engines ended without being told to
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -17,30 +17,30 @@ import java.util.List;
 ///     └── Halt or Resnapshot while an engine runs (from Starting, Streaming)
 /// ```
 ///
-/// Without an engine, Halt leads straight to Halted and Resnapshot straight to Probing. What is wished for while an
-/// engine is stopping is remembered, and the last wish counts.
+/// Without an engine, Halt leads straight to Halted and Resnapshot straight to Probing. What is requested while an
+/// engine is stopping is remembered, and the last request wins.
 ///
-/// A resnapshot is wished for until the position is forgotten. No engine runs before that: it would go on at the old
-/// position as if nothing had been asked. Only Halt takes the wish back.
+/// A resnapshot is requested until the position is forgotten. No engine runs before that: it would go on at the old
+/// position as if nothing had been asked. Only Halt cancels it.
 ///
 /// Timers and engines are numbered, and an event of an older one changes nothing.
 ///
 /// Thread-safety: none; owned by the source's loop.
 final class Supervisor {
-    /// Between two looks for a database or a publication that is not there yet.
-    static final Duration LOOK_AGAIN_AFTER = Duration.ofSeconds(2);
+    /// Between two probes for a database or a publication that is not there yet.
+    static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
 
     static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
     static final Duration LAST_BACKOFF = Duration.ofSeconds(10);
 
-    /// An engine that streamed for this long had no part in the trouble before it.
+    /// An engine that streamed for this long starts again with the shortest backoff.
     static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     private State state = new State.Halted();
     private int lastNumber;
     private int failuresInARow;
     private int restarts;
-    private boolean resnapshotWished;
+    private boolean resnapshotRequested;
 
     State state() {
         return state;
@@ -57,7 +57,7 @@ final class Supervisor {
             case Event.Begin() -> begin();
             case Event.Resnapshot() -> resnapshot();
             case Event.Forgotten() -> onForgotten();
-            case Event.Ready() -> state instanceof State.Probing && !resnapshotWished ? start(nowMs) : List.of();
+            case Event.Ready() -> state instanceof State.Probing && !resnapshotRequested ? start(nowMs) : List.of();
             case Event.Missing(String what) -> onMissing(what);
             case Event.Polling(int engine) -> onPolling(engine, nowMs);
             case Event.Ended(int engine, String error) -> onEnded(engine, error, nowMs);
@@ -74,7 +74,7 @@ final class Supervisor {
     }
 
     private List<Effect> resnapshot() {
-        resnapshotWished = true;
+        resnapshotRequested = true;
         return switch (state) {
             case State.Starting(int engine, long _) -> stop(engine, Next.BEGIN);
             case State.Streaming(int engine, long _) -> stop(engine, Next.BEGIN);
@@ -88,14 +88,14 @@ final class Supervisor {
 
     private List<Effect> probe() {
         state = new State.Probing();
-        return List.of(resnapshotWished ? new Effect.ForgetPosition() : new Effect.Probe());
+        return List.of(resnapshotRequested ? new Effect.ForgetPosition() : new Effect.Probe());
     }
 
     private List<Effect> onForgotten() {
-        if (!(state instanceof State.Probing) || !resnapshotWished) {
+        if (!(state instanceof State.Probing) || !resnapshotRequested) {
             return List.of();
         }
-        resnapshotWished = false;
+        resnapshotRequested = false;
         return probe();
     }
 
@@ -111,7 +111,7 @@ final class Supervisor {
         }
         lastNumber++;
         state = new State.Missing(lastNumber, what);
-        return List.of(new Effect.Schedule(lastNumber, LOOK_AGAIN_AFTER));
+        return List.of(new Effect.Schedule(lastNumber, PROBE_INTERVAL));
     }
 
     private List<Effect> onPolling(int engine, long nowMs) {
@@ -182,7 +182,7 @@ final class Supervisor {
     }
 
     private List<Effect> halt() {
-        resnapshotWished = false;
+        resnapshotRequested = false;
         return switch (state) {
             case State.Starting(int engine, long _) -> stop(engine, Next.STAY_HALTED);
             case State.Streaming(int engine, long _) -> stop(engine, Next.STAY_HALTED);
@@ -211,7 +211,7 @@ final class Supervisor {
         /// The database is asked whether it is there and prepared.
         record Probing() implements State {}
 
-        /// Something that the next engine needs is missing; it is looked for again.
+        /// Something that the next engine needs is missing; it is probed again.
         record Missing(int timer, String what) implements State {}
 
         /// An engine connects, and reads a snapshot if it must.
@@ -227,7 +227,7 @@ final class Supervisor {
         record Halting(int engine, Next next) implements State {}
     }
 
-    /// What was last wished for while an engine was stopping.
+    /// What was last requested while an engine was stopping.
     enum Next {
         STAY_HALTED,
         BEGIN

@@ -24,7 +24,7 @@ class WakingQueueTest {
     void everythingThatWasReadIsOneBatchInItsOrder() throws Exception {
         var taken = CompletableFuture.supplyAsync(() -> take(LONG));
 
-        queue.readerGoesOn();
+        queue.readerResumes();
         for (var row : List.of("a", "b", "c")) {
             queue.enqueue(event(row));
             assertThat(taken).isNotDone();
@@ -38,7 +38,7 @@ class WakingQueueTest {
     @Test
     void aReaderThatNeverPausesHandsOutBatchesBeforeTheQueueIsFull() {
         queue.configure(Map.of("max.queue.size", "10"));
-        queue.readerGoesOn();
+        queue.readerResumes();
         for (var row = 0; row < 5; row++) {
             queue.enqueue(event("row"));
         }
@@ -49,7 +49,7 @@ class WakingQueueTest {
     @Test
     void largeRowsFillTheQueueByTheirSize() {
         queue.configure(Map.of("max.queue.size", "10", WakingQueue.MEMORY, "10000"));
-        queue.readerGoesOn();
+        queue.readerResumes();
         queue.enqueue(event("x".repeat(10_000)));
 
         assertThat(queue.size()).isGreaterThanOrEqualTo(10);

@@ -42,7 +42,7 @@ final class Heard implements ForwardingListener {
     }
 
     @Override
-    public void goesOn() {
+    public void resumes() {
         if (waiting) {
             events.add("goes on");
         }

@@ -46,7 +46,7 @@ class SupervisorTest {
         tell(new Event.Begin());
 
         assertThat(tell(new Event.Missing("publication")))
-                .containsExactly(new Effect.Schedule(1, Supervisor.LOOK_AGAIN_AFTER));
+                .containsExactly(new Effect.Schedule(1, Supervisor.PROBE_INTERVAL));
         assertThat(tell(new Event.TimeIsUp(1))).containsExactly(new Effect.Probe());
         assertThat(supervisor.restarts()).isZero();
     }
@@ -149,7 +149,7 @@ class SupervisorTest {
         tell(new Event.Ended(1, "stopped"));
 
         assertThat(tell(new Event.Missing("disk is full")))
-                .containsExactly(new Effect.Schedule(2, Supervisor.LOOK_AGAIN_AFTER));
+                .containsExactly(new Effect.Schedule(2, Supervisor.PROBE_INTERVAL));
         assertThat(tell(new Event.Begin())).isEmpty();
         assertThat(tell(new Event.TimeIsUp(2))).containsExactly(new Effect.ForgetPosition());
         assertThat(tell(new Event.Ready())).isEmpty();

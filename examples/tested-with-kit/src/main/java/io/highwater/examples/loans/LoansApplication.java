@@ -1,0 +1,12 @@
+package io.highwater.examples.loans;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/// Needs `spring.datasource.*` and `spring.kafka.bootstrap-servers`.
+@SpringBootApplication
+public class LoansApplication {
+    public static void main(String[] arguments) {
+        SpringApplication.run(LoansApplication.class, arguments);
+    }
+}

@@ -1,0 +1,5 @@
+/// A library that lends books, and announces each loan and its end.
+@NullMarked
+package io.highwater.examples.loans;
+
+import org.jspecify.annotations.NullMarked;

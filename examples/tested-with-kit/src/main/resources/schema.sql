@@ -1,0 +1,4 @@
+CREATE TABLE IF NOT EXISTS loan (
+    book   text PRIMARY KEY,
+    reader text NOT NULL
+);
