@@ -32,8 +32,9 @@
     <module>examples/best-sellers</module>
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
-    <module>examples/trip-saga</module>
     <module>examples/tested-with-kit</module>
+    <module>examples/trip-saga</module>
+    <module>examples/tutorial</module>
     <module>console</module>
     <module>runner</module>
     <module>system-tests</module>

@@ -126,7 +126,7 @@ final class OrderSaga {
         return new Failure(declined.reason(), declined.detail());
     }
 
-    private static String why(CancellationRequested request) {
+    static String why(CancellationRequested request) {
         return "cancelled by the customer" + (request.reason().isEmpty() ? "" : ": " + request.reason());
     }
 }

@@ -23,6 +23,13 @@ class ExcerptsTest {
         }
     }
 
+    @Test
+    void allCodeOfTheTutorialIsAnExcerpt() {
+        var free = blocks(Page.read(Page.ROOT.resolve("docs/tutorial.md"))).filter(block -> !isExcerpt(block));
+
+        assertThat(free).extracting(FencedCodeBlock::getInfo).containsOnly("sh", "mermaid");
+    }
+
     private static void check(Page page, FencedCodeBlock block) throws IOException {
         String file = block.getInfo().split(" ", 2)[1];
         assertThat(Page.ROOT.resolve(file)).as("an excerpt in %s", page).isRegularFile();

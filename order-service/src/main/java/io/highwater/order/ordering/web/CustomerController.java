@@ -21,6 +21,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Cancelling and returning an order. Both are requests to a saga, answered with `202 Accepted`; the order tells what
@@ -48,6 +49,7 @@ class CustomerController {
 
     /// Cancels an order that is not yet paid.
     @PostMapping("/cancel")
+    @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> cancel(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
         return answer(id, customers.cancel(own(id), Wish.reasonOf(wish, errors)));
@@ -55,6 +57,7 @@ class CustomerController {
 
     /// Sends a shipped order back: its goods to the shelf, the money to the customer.
     @PostMapping("/return")
+    @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> giveBack(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
         return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish, errors)));

@@ -1,0 +1,2 @@
+CREATE ROLE couriers LOGIN PASSWORD 'couriers';
+CREATE DATABASE couriers OWNER couriers;

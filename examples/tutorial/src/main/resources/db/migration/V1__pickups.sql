@@ -1,0 +1,4 @@
+CREATE TABLE pickup (
+    order_id uuid PRIMARY KEY,
+    pieces   integer NOT NULL
+);

@@ -1,0 +1,147 @@
+package io.highwater.examples.courier;
+
+import static io.highwater.contracts.Topics.INVENTORY_COMMANDS;
+import static io.highwater.contracts.Topics.INVENTORY_EVENTS;
+import static io.highwater.contracts.Topics.ORDERS_EVENTS;
+import static io.highwater.contracts.Topics.ORDER_COMMANDS;
+import static io.highwater.contracts.Topics.PAYMENT_COMMANDS;
+import static io.highwater.contracts.Topics.SAGA_REPLIES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.contracts.inventory.ReleaseStock;
+import io.highwater.contracts.inventory.ReserveStock;
+import io.highwater.contracts.inventory.StockChanged;
+import io.highwater.contracts.inventory.StockReleased;
+import io.highwater.contracts.inventory.StockReserved;
+import io.highwater.contracts.orders.OrderLine;
+import io.highwater.contracts.orders.OrderPlaced;
+import io.highwater.contracts.orders.RejectOrder;
+import io.highwater.contracts.payments.AuthorizePayment;
+import io.highwater.contracts.payments.PaymentDeclined;
+import io.highwater.inventory.soldout.SoldOut;
+import io.highwater.inventory.soldout.SoldOutAlerts;
+import io.highwater.testing.Postgres;
+import io.highwater.testing.TestDatabase;
+import io.highwater.testkit.EmbeddedBroker;
+import io.highwater.testkit.HighwaterTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// All that the tutorial adds, with a real database, relay and broker. One context has the courier service, the
+/// orchestrator's sagas and the addition to the inventory. The test plays the other services.
+@SpringBootTest(properties = {"highwater.relay.user=relay", "highwater.relay.password=relay"})
+@HighwaterTest(
+        relay = true,
+        topics = {ORDERS_EVENTS, INVENTORY_EVENTS, SAGA_REPLIES})
+class TutorialIT {
+    static {
+        TestDatabase.useForServices();
+        createDatabase();
+    }
+
+    @TestConfiguration(proxyBeanMethods = false)
+    @ComponentScan({"io.highwater.inventory.soldout", "io.highwater.orchestrator.order"})
+    @ConfigurationPropertiesScan("io.highwater.orchestrator.order")
+    static class Additions {}
+
+    private final EmbeddedBroker broker;
+    private final JdbcClient jdbc;
+
+    TutorialIT(EmbeddedBroker broker, @Autowired JdbcClient jdbc) {
+        this.broker = broker;
+        this.jdbc = jdbc;
+    }
+
+    @Test
+    void anItemIsSoldOutWhenItsLastPieceIsReserved() {
+        broker.send(INVENTORY_EVENTS, "book", new StockChanged("book", 5, 1));
+        broker.send(INVENTORY_EVENTS, "last-one", new StockChanged("last-one", 1, 1));
+
+        broker.published(SoldOutAlerts.TOPIC).awaitMessages(new SoldOut("last-one"));
+    }
+
+    @Test
+    void aPickupIsBookedBeforeThePaymentAndCancelledWhenThatIsDeclined() {
+        var order = new UUID(0, 1);
+
+        var saga = placeAndReserve(order, 2);
+        command(PAYMENT_COMMANDS, saga, AuthorizePayment.class);
+        assertThat(pickups(order)).containsExactly(2);
+
+        reply(saga, new PaymentDeclined(saga, order, "CREDIT_EXCEEDED", ""));
+        command(INVENTORY_COMMANDS, saga, ReleaseStock.class);
+        assertThat(pickups(order)).isEmpty();
+    }
+
+    @Test
+    void anOrderThatNoCourierCarriesIsRejected() {
+        var order = new UUID(0, 2);
+
+        var saga = placeAndReserve(order, 21);
+        command(INVENTORY_COMMANDS, saga, ReleaseStock.class);
+        reply(saga, new StockReleased(saga, order));
+
+        assertThat(command(ORDER_COMMANDS, saga, RejectOrder.class))
+                .isEqualTo(new RejectOrder(saga, order, "NO_COURIER", "a courier carries at most 20 pieces"));
+    }
+
+    /// Returns the id of the order's saga.
+    private UUID placeAndReserve(UUID order, int books) {
+        var lines = List.of(new OrderLine("book", books, 1999));
+        broker.send(ORDERS_EVENTS, "alice", new OrderPlaced(order, "alice", lines, books * 1999L, Instant.EPOCH));
+        var saga = broker.published(INVENTORY_COMMANDS)
+                .ofType(ReserveStock.class)
+                .awaitAtLeast(1)
+                .getFirst()
+                .payload(ReserveStock.class)
+                .sagaId();
+        reply(saga, new StockReserved(saga, order));
+        return saga;
+    }
+
+    /// A saga repeats a command whose reply is slow, so there may be several.
+    private <T> T command(String topic, UUID saga, Class<T> type) {
+        return broker.published(topic)
+                .withKey(saga.toString())
+                .ofType(type)
+                .awaitAtLeast(1)
+                .getFirst()
+                .payload(type);
+    }
+
+    private void reply(UUID saga, Object reply) {
+        broker.send(SAGA_REPLIES, saga.toString(), reply);
+    }
+
+    private List<Integer> pickups(UUID order) {
+        return jdbc.sql("SELECT pieces FROM pickup WHERE order_id = ?")
+                .param(order)
+                .query(Integer.class)
+                .list();
+    }
+
+    private static void createDatabase() {
+        var url = TestDatabase.jdbcUrl("postgres");
+        try (var connection = DriverManager.getConnection(url, Postgres.SUPERUSER, Postgres.SUPERUSER);
+                var statement = connection.createStatement()) {
+            for (var sql : Files.readAllLines(Path.of("database.sql"))) {
+                statement.execute(sql);
+            }
+        } catch (IOException | SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
