@@ -206,9 +206,8 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/EmbeddedBrokerIT.java</include>
-              </includes>
+              <!-- Not as includes, which -Dit.test would replace. -->
+              <test>EmbeddedBrokerIT</test>
               <reportsDirectory>${project.build.directory}/failsafe-reports/oldest-client</reportsDirectory>
               <summaryFile>${project.build.directory}/failsafe-reports/oldest-client/summary.xml</summaryFile>
               <classpathDependencyExcludes>

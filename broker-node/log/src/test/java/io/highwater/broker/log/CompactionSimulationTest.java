@@ -141,6 +141,7 @@ class CompactionSimulationTest {
         private void forgetLost(long end) {
             written.tailMap(end, true).clear();
             markers.tailMap(end, true).clear();
+            firstAttemptMs.keySet().removeIf(offset -> offset >= end);
             ended.clear();
             open.clear();
             nextSequences.clear();
@@ -244,8 +245,12 @@ class CompactionSimulationTest {
                     random.nextLong(),
                     random.nextLong(),
                     fixture.nowMs);
-            var tombstones = newestTombstones(log);
-            tombstones.forEach(offset -> firstAttemptMs.putIfAbsent(offset, fixture.nowMs));
+            var records = read(log);
+            var tombstones = newestTombstones(records);
+            // Of all tombstones: one becomes the newest of its key when a crash loses the record behind it.
+            records.stream()
+                    .filter(record -> record.value() == null)
+                    .forEach(record -> firstAttemptMs.putIfAbsent(record.offset(), fixture.nowMs));
             try (var compaction = log.cleaner().prepareCompaction(dirtiness)) {
                 var stats = compaction.work().run(settings, CompactionObserver.NONE, group -> {
                     if (random.nextInt(30) == 0) {
@@ -266,9 +271,9 @@ class CompactionSimulationTest {
         // ---- what must be true of it ----
 
         /// The tombstones in the log that are the newest of their key.
-        private HashSet<Long> newestTombstones(PartitionLog log) {
+        private HashSet<Long> newestTombstones(List<Written> records) {
             var found = new HashSet<Long>();
-            latest(read(log)).values().stream()
+            latest(records).values().stream()
                     .filter(record -> record.value() == null)
                     .forEach(record -> found.add(record.offset()));
             return found;
