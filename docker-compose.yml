@@ -2,7 +2,7 @@
 #   with Apache Kafka as its broker:  docker compose --profile kafka up --build --wait
 #   with Prometheus and Grafana:      docker compose --profile observability up --build --wait
 #   with both:                        docker compose --profile kafka-observability up --build --wait
-#   with TLS, logins and rights:      docker compose --profile secure up --build --wait
+#   with TLS, logins and ACLs:        docker compose --profile secure up --build --wait
 #   with Kafka Connect:               docker compose --profile connect up --build --wait
 # ./highwater up runs the same processes without containers. Shared settings are in .env (ports, heap sizes) and in
 # infrastructure/ (options of the JVM, PostgreSQL and Redis). Manual: infrastructure/docker/README.md
@@ -381,7 +381,7 @@ services:
       - secrets-order-insights:/secrets/order-insights
       - secrets-connect-worker:/secrets/connect-worker
 
-  # Creates the users and their rights in PostgreSQL and the brokers, and ends.
+  # Creates the users and their privileges in PostgreSQL and the brokers, and ends.
   users:
     profiles: [secure]
     image: highwater/runner

@@ -85,8 +85,11 @@ class SharedDatabaseIT {
                 .map(it -> new StockReserved(first.place(it), it))
                 .toArray();
 
-        assertThat(Statements.of(() -> first.receiveTogether("saga_replies", replies)))
-                .hasSize(3 + 4); // inbox, sagas, timeline, outbox
+        // Only a handler thread that starts during the recording is recorded.
+        try (var fresh = SagaService.start(CLOCK)) {
+            assertThat(Statements.of(() -> fresh.receiveTogether("saga_replies", replies)))
+                    .hasSize(3 + 4); // inbox, sagas, timeline, outbox
+        }
     }
 
     @Test

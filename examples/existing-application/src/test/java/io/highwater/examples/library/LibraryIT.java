@@ -11,8 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
@@ -30,6 +33,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @HighwaterTest(
         topics = {"loans", "notices"},
         relay = true)
+@ExtendWith(OutputCaptureExtension.class)
 class LibraryIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -92,6 +96,11 @@ class LibraryIT {
         await().atMost(PATIENCE)
                 .untilAsserted(
                         () -> http.get().uri("/notice").exchange().expectBody().json("{\"text\": \"5\"}"));
+    }
+
+    @Test
+    void springHasNoWarningAboutTheLibraries(CapturedOutput log) {
+        assertThat(log).doesNotContain("BeanPostProcessorChecker");
     }
 
     @Test

@@ -31,12 +31,12 @@ public final class DeliveryFailures {
 
     /// The error handler of all containers.
     ///
-    /// @param attempts how often a message is handed to a defective handler before it is moved away
+    /// @param attempts how often a message is handed to a defective handler before it is a dead letter
     public static DefaultErrorHandler errorHandler(KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages) {
         return errorHandler(deadLetters, attempts, outages, Metrics.globalRegistry);
     }
 
-    /// @param meters counts in `highwater.consumer.dead.letters` what is moved away, by topic
+    /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages, MeterRegistry meters) {
         var handler = new DefaultErrorHandler(new DeadLetters(deadLetters));

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -33,6 +34,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -50,7 +52,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ListenersAutoConfiguration {
     ListenersAutoConfiguration() {}
 
+    /// Spring warns of any other bean that a post-processor asks for.
     @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static TypedListenerDetector highwaterListenerDetector() {
         return new TypedListenerDetector();
     }
