@@ -10,6 +10,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,10 +21,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,6 +46,9 @@ class OrdersApiIT {
 
     @Autowired
     private JdbcClient jdbc;
+
+    @Autowired
+    private DataSource dataSource;
 
     private RestClient http;
 
@@ -148,10 +156,53 @@ class OrdersApiIT {
         var key = UUID.randomUUID().toString();
         post(orderOf("alice"), key);
 
-        var response = post(orderOf("bob"), key);
+        var response = post(orderOf("alice").replace("book", "lamp"), key);
 
         assertThat(response.getStatusCode()).isEqualTo(HttpStatus.UNPROCESSABLE_CONTENT);
         assertThat(fieldsOf(response)).containsExactly("Idempotency-Key");
+    }
+
+    @Test
+    void twoCustomersMayChooseTheSameKey() {
+        var key = UUID.randomUUID().toString();
+        var ofAlice = json(post(orderOf("alice"), key));
+
+        var ofBob = json(post(orderOf("bob"), key));
+
+        assertThat(ofBob.get("userId").asString()).isEqualTo("bob");
+        assertThat(json(post(orderOf("alice"), key))).isEqualTo(ofAlice);
+        assertThat(json(post(orderOf("bob"), key))).isEqualTo(ofBob);
+    }
+
+    @Test
+    void aKeyThatAnInstanceOfAnEarlierReleaseStoresIsAnsweredAgain() {
+        var key = UUID.randomUUID().toString();
+        var first = json(post(orderOf("alice"), key));
+        jdbc.sql("UPDATE idempotency_key SET user_id = DEFAULT WHERE key = ?")
+                .param(key)
+                .update();
+
+        assertThat(json(post(orderOf("alice"), key))).isEqualTo(first);
+        assertThat(post(orderOf("bob"), key).getStatusCode()).isEqualTo(HttpStatus.CREATED);
+    }
+
+    @Test
+    void theMigrationGivesStoredKeysToTheirCustomers(@Autowired TransactionTemplate transactions) {
+        var owner = transactions.execute(transaction -> {
+            transaction.setRollbackOnly();
+            // In this transaction it hides the real table.
+            jdbc.sql("""
+                CREATE TEMPORARY TABLE idempotency_key (key varchar(200) PRIMARY KEY, response text);
+                INSERT INTO idempotency_key VALUES ('k', '{"orderId": "1", "userId": "alice"}')\
+                """).update();
+            new ResourceDatabasePopulator(new ClassPathResource("db/migration/V5__keys_of_customers.sql"))
+                    .execute(dataSource);
+            return jdbc.sql("SELECT user_id FROM idempotency_key")
+                    .query(String.class)
+                    .single();
+        });
+
+        assertThat(owner).isEqualTo("alice");
     }
 
     @Test
@@ -289,6 +340,7 @@ class OrdersApiIT {
         "/orders?limit=0,                              400",
         "/orders?limit=many,                           400",
         "/orders?limit=101,                            400",
+        "/orders?status=LOST,                          400",
         "/orders?cursor=x,                             400",
         "/orders?userId=a(b),                          400",
         "/nowhere,                                     404",
@@ -319,6 +371,25 @@ class OrdersApiIT {
                 .toList();
         assertThat(listed).isEqualTo(placed.reversed());
         assertThat(second.has("nextCursor")).isFalse();
+    }
+
+    @Test
+    void theOrdersOfAllCustomersAreListedByStatus() {
+        var ids = Stream.of("carol", "dave", "carol", "erin")
+                .map(user -> json(post(orderOf(user))).get("orderId").asString())
+                .toList();
+        jdbc.sql("UPDATE orders SET status = 'CONFIRMED' WHERE id = ?::uuid")
+                .param(ids.get(2))
+                .update();
+
+        var first = json(get("/orders?status=PENDING&limit=2"));
+        var second = json(get("/orders?status=PENDING&limit=1&cursor="
+                + first.get("nextCursor").asString()));
+
+        assertThat(first.findValuesAsString("orderId")).containsExactly(ids.get(3), ids.get(1));
+        assertThat(second.findValuesAsString("orderId")).containsExactly(ids.get(0));
+        assertThat(json(get("/orders?status=CONFIRMED&userId=carol")).findValuesAsString("orderId"))
+                .containsExactly(ids.get(2));
     }
 
     @Test

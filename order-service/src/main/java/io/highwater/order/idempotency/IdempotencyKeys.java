@@ -8,13 +8,27 @@ import org.springframework.transaction.annotation.Transactional;
 /// Remembers the answers to requests that carried a key, in the transaction that did the work.
 @Component
 public class IdempotencyKeys {
+    /// A row without a user is from an instance of an earlier release. Its fingerprint covers the user.
+    private static final String FIND = """
+        SELECT fingerprint, response FROM idempotency_key
+        WHERE key = :key AND (user_id = :userId OR (user_id = '' AND fingerprint = :fingerprint))
+        ORDER BY user_id DESC LIMIT 1\
+        """;
+
+    private static final String CLAIM = """
+        INSERT INTO idempotency_key (key, user_id, fingerprint)
+        SELECT :key, :userId, :fingerprint WHERE NOT EXISTS (%s)
+        ON CONFLICT DO NOTHING\
+        """.formatted(FIND);
+
     private final JdbcClient jdbc;
 
     IdempotencyKeys(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
-    /// Runs `action` the first time a key is seen, and returns its stored answer from then on.
+    /// Runs `action` the first time a customer sends a key, and returns its stored answer from then on. The keys of
+    /// different customers have nothing to do with each other.
     ///
     /// Two requests with the same key at the same time: the second waits for the first. When `action` throws,
     /// nothing is remembered and the key can be used again.
@@ -22,35 +36,33 @@ public class IdempotencyKeys {
     /// @param fingerprint digest of the request: the same key with another request is refused
     /// @throws KeyReusedException for a key that belongs to another request
     @Transactional
-    public String once(String key, String fingerprint, Supplier<String> action) {
-        if (!claim(key, fingerprint)) {
-            return answerTo(key, fingerprint);
+    public String once(String userId, String key, String fingerprint, Supplier<String> action) {
+        var request = new Request(userId, key, fingerprint);
+        if (!claim(request)) {
+            return answerTo(request);
         }
         var answer = action.get();
-        jdbc.sql("UPDATE idempotency_key SET response = :response WHERE key = :key")
+        jdbc.sql("UPDATE idempotency_key SET response = :response WHERE key = :key AND user_id = :userId")
                 .param("response", answer)
                 .param("key", key)
+                .param("userId", userId)
                 .update();
         return answer;
     }
 
-    private boolean claim(String key, String fingerprint) {
-        return jdbc.sql("""
-            INSERT INTO idempotency_key (key, fingerprint) VALUES (:key, :fingerprint)
-            ON CONFLICT DO NOTHING\
-            """).param("key", key).param("fingerprint", fingerprint).update() == 1;
+    private boolean claim(Request request) {
+        return jdbc.sql(CLAIM).paramSource(request).update() == 1;
     }
 
-    private String answerTo(String key, String fingerprint) {
-        var stored = jdbc.sql("SELECT fingerprint, response FROM idempotency_key WHERE key = :key")
-                .param("key", key)
-                .query(Stored.class)
-                .single();
-        if (!stored.fingerprint().equals(fingerprint)) {
+    private String answerTo(Request request) {
+        var stored = jdbc.sql(FIND).paramSource(request).query(Stored.class).single();
+        if (!stored.fingerprint().equals(request.fingerprint())) {
             throw new KeyReusedException();
         }
         return stored.response();
     }
+
+    record Request(String userId, String key, String fingerprint) {}
 
     private record Stored(String fingerprint, String response) {}
 }

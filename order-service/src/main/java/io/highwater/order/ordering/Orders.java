@@ -30,4 +30,15 @@ public interface Orders extends Repository<Order, UUID> {
 
     /// As [#findByIdLessThanOrderByIdDesc], of one customer.
     List<Order> findByUserIdAndIdLessThanOrderByIdDesc(String userId, UUID before, Limit limit);
+
+    /// As [#findByIdLessThanOrderByIdDesc], in one status.
+    @Query("SELECT o FROM Order o WHERE o.state.status = :status AND o.id < :before ORDER BY o.id DESC")
+    List<Order> findInStatus(OrderStatus status, UUID before, Limit limit);
+
+    /// As [#findInStatus], of one customer.
+    @Query("""
+        SELECT o FROM Order o WHERE o.userId = :userId AND o.state.status = :status AND o.id < :before
+        ORDER BY o.id DESC\
+        """)
+    List<Order> findOfUserInStatus(String userId, OrderStatus status, UUID before, Limit limit);
 }

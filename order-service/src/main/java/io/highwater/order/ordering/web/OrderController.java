@@ -2,6 +2,7 @@ package io.highwater.order.ordering.web;
 
 import io.highwater.order.idempotency.IdempotencyKeys;
 import io.highwater.order.ordering.Order;
+import io.highwater.order.ordering.OrderStatus;
 import io.highwater.order.ordering.Orders;
 import io.highwater.order.ordering.PlaceOrder;
 import io.highwater.order.ordering.Placement;
@@ -18,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -77,7 +79,7 @@ class OrderController {
                     HttpStatus.BAD_REQUEST,
                     new Violation("Idempotency-Key", "must be 1 to 200 visible ASCII characters", key));
         }
-        var answer = keys.once(key, fingerprint(order), () -> json.writeValueAsString(place(order)));
+        var answer = keys.once(order.userId(), key, fingerprint(order), () -> json.writeValueAsString(place(order)));
         return json.readValue(answer, OrderResource.class);
     }
 
@@ -122,9 +124,11 @@ class OrderController {
         return new RefusedRequestException(HttpStatus.NOT_FOUND, new Violation("orderId", "names no order", id));
     }
 
+    /// Newest first. An operator who names no user gets the orders of all customers.
     @GetMapping
     OrderPage list(
             @RequestParam(defaultValue = "") String userId,
+            @RequestParam Optional<OrderStatus> status,
             @RequestParam(defaultValue = "20") @Between(min = 1, max = MAX_LIMIT) int limit,
             @RequestParam(defaultValue = "") String cursor) {
 
@@ -133,12 +137,21 @@ class OrderController {
         var before = Cursor.parse(cursor);
         var user = Caller.current()
                 .limit(Optional.of(userId).filter(id -> !id.isEmpty()).map(UserIds::validInQuery));
-        var found = user.isEmpty()
-                ? orders.findByIdLessThanOrderByIdDesc(before, oneMore)
-                : orders.findByUserIdAndIdLessThanOrderByIdDesc(user.get(), before, oneMore);
+        var found = newest(user, status, before, oneMore);
         var page = found.stream().limit(limit).map(OrderResource::of).toList();
         var next = found.size() > limit ? Cursor.after(page.getLast().orderId()) : null;
         return new OrderPage(page, next);
+    }
+
+    private List<Order> newest(Optional<String> user, Optional<OrderStatus> status, UUID before, Limit limit) {
+        if (status.isPresent()) {
+            return user.isEmpty()
+                    ? orders.findInStatus(status.get(), before, limit)
+                    : orders.findOfUserInStatus(user.get(), status.get(), before, limit);
+        }
+        return user.isEmpty()
+                ? orders.findByIdLessThanOrderByIdDesc(before, limit)
+                : orders.findByUserIdAndIdLessThanOrderByIdDesc(user.get(), before, limit);
     }
 
     private String fingerprint(PlaceOrderRequest.Purchase order) {
