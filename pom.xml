@@ -88,6 +88,8 @@
     <!-- The JVMs of tests live for a minute, and spend much of it on loading classes. Modules may add arguments. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+    <!-- Tests that hang fail their module after this time. 0 is no limit. -->
+    <test.module.seconds>1800</test.module.seconds>
   </properties>
 
   <dependencyManagement>
@@ -609,6 +611,7 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${test.jvm.arguments}</argLine>
+          <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
@@ -621,6 +624,7 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <skipTests>${skipTests}</skipTests>
           <argLine>${test.jvm.arguments}</argLine>
+          <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
@@ -688,6 +692,9 @@
     <!-- The random tests with more of their fixed seeds, and the long variants of others. -->
     <profile>
       <id>long</id>
+      <properties>
+        <test.module.seconds>0</test.module.seconds>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -6,6 +6,9 @@ import io.highwater.runner.platform.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,14 +24,27 @@ import org.junit.jupiter.params.provider.ValueSource;
         disabledReason = "needs a restart of the platform")
 @ExtendWith(PlatformLifecycle.class)
 class ClassArchiveIT {
+    private static final Pattern ARCHIVE = Pattern.compile("/class-archives/([\\w-]+)\\.\\w+\\.jsa");
+
     private final Platform platform = Platform.running().secured();
 
     @ParameterizedTest
-    @ValueSource(strings = {Ports.ORDER, Ports.SAGA, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
-    void afterARestartTheServicesWithADatabaseShareOneArchive(String service) throws IOException {
-        long pid = platform.directory().handle(service).orElseThrow().pid();
+    @ValueSource(strings = {Ports.ORDER, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
+    void afterARestartTheServicesWithJpaShareOneArchive(String service) throws IOException {
+        assertThat(archivesOf(service)).containsExactly("order-service");
+    }
 
-        assertThat(Files.readAllLines(Path.of("/proc", Long.toString(pid), "maps")))
-                .anyMatch(mapping -> mapping.matches(".*/class-archives/order-service\\.\\w+\\.jsa"));
+    @Test
+    void theOrchestratorHasAnArchiveOfItsOwn() throws IOException {
+        assertThat(archivesOf(Ports.SAGA)).containsExactly("saga-orchestrator");
+    }
+
+    private List<String> archivesOf(String service) throws IOException {
+        long pid = platform.directory().handle(service).orElseThrow().pid();
+        return ARCHIVE.matcher(Files.readString(Path.of("/proc", Long.toString(pid), "maps")))
+                .results()
+                .map(mapping -> mapping.group(1))
+                .distinct()
+                .toList();
     }
 }

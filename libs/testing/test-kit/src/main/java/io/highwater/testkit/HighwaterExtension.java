@@ -18,7 +18,12 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
     private static final String SPRING_EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
 
     @Override
-    public void beforeAll(ExtensionContext context) {
+    public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
+        // A broker as a constructor's parameter starts Spring's context before Java would initialize the class. Its
+        // static initializer may have to start the database first.
+        var test = context.getRequiredTestClass();
+        Class.forName(test.getName(), true, test.getClassLoader());
+
         var declaring = declaring(context);
         if (!isSpringTest(context) && annotation(declaring).relay()) {
             throw new ExtensionConfigurationException("@HighwaterTest(relay = true) needs a Spring test."
