@@ -16,7 +16,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health,info,prometheus,metrics,relay
+        include: health,info,prometheus,metrics,relay,quarantine
   endpoint:
     health:
       show-details: always

@@ -3,12 +3,7 @@ package io.highwater.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -46,7 +41,7 @@ class RelayEndpointIT {
     void aSourceIsPausedAndGoesOn() throws Exception {
         assertThat(post("orders", "{\"action\": \"pause\"}").statusCode()).isEqualTo(200);
         assertThat(post("orders", "{\"action\": \"resume\"}").statusCode()).isEqualTo(200);
-        assertThat(send(request("")).body()).contains("orders", "payments");
+        assertThat(get("").body()).contains("orders", "payments");
     }
 
     @Test
@@ -55,7 +50,7 @@ class RelayEndpointIT {
 
         post("inventory", "{\"action\": \"resnapshot\"}");
 
-        await().untilAsserted(() -> assertThat(send(request("/inventory")).body())
+        await().untilAsserted(() -> assertThat(get("/inventory").body())
                 .contains(
                         "\"state\":\"WAITING\"",
                         "\"detail\":\"the resnapshot cannot begin: cannot write the position"));
@@ -79,22 +74,28 @@ class RelayEndpointIT {
 
     @Test
     void anUnknownSourceIsAProblem() throws Exception {
-        assertThat(send(request("/nowhere")).statusCode()).isEqualTo(404);
+        assertThat(get("/nowhere").statusCode()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"action": "explode", "reason": "r"}                    | action
+        {"action": "discard"}                                   | reason
+        {"action": "discard", "reason": " "}                    | reason
+        {"action": "redrive", "reason": "r", "operator": "a\\nb"} | operator
+        """)
+    void aDecisionAboutAQuarantinedRowNeedsAnActionAndAReason(String body, String field) throws Exception {
+        var response = new Actuator(relay).post("/quarantine/some-row", body);
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("\"field\":\"" + field + "\"");
     }
 
     private static HttpResponse<String> post(String source, String body) throws Exception {
-        return send(
-                request("/" + source).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
+        return new Actuator(relay).post("/relay/" + source, body);
     }
 
-    private static HttpRequest.Builder request(String path) {
-        var port = relay.getEnvironment().getProperty("local.server.port");
-        return HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator/relay%s".formatted(port, path)));
-    }
-
-    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        try (var client = HttpClient.newHttpClient()) {
-            return client.send(request.build(), BodyHandlers.ofString());
-        }
+    private static HttpResponse<String> get(String path) throws Exception {
+        return new Actuator(relay).fetch("/relay" + path);
     }
 }

@@ -23,7 +23,10 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
 
 /// The relay between a real PostgreSQL and a real broker, with one of them, or itself, going away.
 class RelayIT {
@@ -189,6 +193,91 @@ class RelayIT {
         }
         assertThat(status().quarantined()).isEqualTo(quarantined + 4);
         assertThat(status().state()).isEqualTo("STREAMING");
+    }
+
+    @Test
+    void aQuarantinedRowWaitsUntilItIsRedrivenOrDiscarded() throws Exception {
+        startRelay();
+        awaitStreaming();
+        var late = topic + "_late";
+        var wide = "\"" + "ü".repeat(440_000) + "\"";
+        database.insert(late, "alice", wide);
+        database.insert(late, "", "{}");
+        await().until(() -> quarantined(late).size() == 2);
+        var rows = quarantined(late);
+        var redrive = "{\"action\": \"redrive\", \"reason\": \"topic created\", \"operator\": \"olga\"}";
+        var first = "/quarantine/" + rows.getFirst().get("id").asString();
+        var second = "/quarantine/" + rows.getLast().get("id").asString();
+        assertThat(rows.getFirst().get("reason").asString()).startsWith("UNKNOWN_TOPIC");
+        assertThat(rows.getFirst().get("payload").asString()).hasSizeLessThan(300);
+        assertThat(actuator().get("/health").at("/components/quarantine/status").asString())
+                .isEqualTo("WAITING");
+        assertThat(actuator().post(first, redrive).body()).contains("409", "does not exist");
+
+        createTopic(late);
+        assertThat(actuator().post(first, redrive).statusCode()).isEqualTo(200);
+        assertThat(actuator().post(second, redrive).body()).contains("409", "message_key is missing");
+        assertThat(actuator()
+                        .post(second, redrive.replace("redrive", "discard"))
+                        .statusCode())
+                .isEqualTo(200);
+        stopRelay();
+        startRelay();
+
+        assertThat(quarantined(late)).isEmpty();
+        assertThat(actuator().post(first, redrive).statusCode()).isEqualTo(409);
+        assertThat(actuator().post("/quarantine/none", redrive).statusCode()).isEqualTo(404);
+        try (var redriven = new TopicReader(TestBroker.bootstrapServers(), late);
+                var decisions = new TopicReader(TestBroker.bootstrapServers(), "outbox_quarantine_decisions")) {
+            assertThat(redriven.readUntil(List.of(wide)))
+                    .singleElement()
+                    .satisfies(record -> assertThat(first)
+                            .endsWith(TopicReader.headers(record).get("ce_id")));
+            await().untilAsserted(() -> {
+                decisions.poll();
+                assertThat(decisions.payloads()).hasSize(2).allMatch(json -> json.contains("\"operator\":\"olga\""));
+            });
+        }
+    }
+
+    @Test
+    void theQuarantineIsKeptForGoodAlsoIfItWasCreatedWithoutThat() throws Exception {
+        stopRelay();
+        var quarantine = new ConfigResource(ConfigResource.Type.TOPIC, "outbox_quarantine");
+        try (var admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()))) {
+            if (admin.listTopics().names().get().contains(quarantine.name())) {
+                var reset = new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE);
+                admin.incrementalAlterConfigs(Map.of(quarantine, List.of(reset)))
+                        .all()
+                        .get();
+            } else {
+                createTopic(quarantine.name());
+            }
+
+            startRelay();
+
+            await().until(
+                            () -> admin.describeConfigs(List.of(quarantine))
+                                    .all()
+                                    .get()
+                                    .get(quarantine)
+                                    .get("retention.ms")
+                                    .value(),
+                            "-1"::equals);
+        }
+    }
+
+    private List<JsonNode> quarantined(String ofTopic) throws IOException, InterruptedException {
+        return actuator()
+                .get("/quarantine")
+                .get("rows")
+                .valueStream()
+                .filter(row -> row.get("topic").asString().equals(ofTopic))
+                .toList();
+    }
+
+    private static Actuator actuator() {
+        return new Actuator(relay);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.highwater.relay.forwarding;
 
+import java.util.HashMap;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
@@ -8,12 +11,21 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /// The records of the quarantine topic: the row as far as it could be read, and why it was refused.
 ///
-/// Headers: `hw_reason`, `hw_detail`, `hw_relay_source`, `hw_payload_bytes`, `hw_payload_truncated` (only when cut),
-/// and
-/// every other column as `hw_column_<name>`. The row itself stays in its table until its partition is dropped.
+/// Headers: `hw_reason`, `hw_detail`, `hw_relay_source`, `hw_payload_bytes`, `hw_payload_truncated` and
+/// `hw_columns_truncated` (only when cut), and every other column as `hw_column_<name>`. The row itself stays in its
+/// table until its partition is dropped.
 public final class QuarantineRecords {
-    /// Half of the default `max.request.size`, so that a row that was too large is not too large once more.
-    private static final int MAX_PAYLOAD_BYTES = 512 * 1024;
+    public static final String REASON = "hw_reason";
+    public static final String DETAIL = "hw_detail";
+    public static final String SOURCE = "hw_relay_source";
+    public static final String COLUMN = "hw_column_";
+
+    private static final String PAYLOAD_TRUNCATED = "hw_payload_truncated";
+    private static final String COLUMNS_TRUNCATED = "hw_columns_truncated";
+
+    /// What the outbox table allows. With the headers it stays below the default `max.request.size`, so that a row that
+    /// was too large is not too large once more.
+    private static final int MAX_PAYLOAD_BYTES = 900_000;
 
     private static final int MAX_HEADER_BYTES = 1024;
 
@@ -32,18 +44,40 @@ public final class QuarantineRecords {
         var kept = cut(payload, MAX_PAYLOAD_BYTES);
         var key = cut(refusal.columns().getOrDefault("id", source).getBytes(UTF_8), MAX_HEADER_BYTES);
         var record = new ProducerRecord<>(topic, key, kept);
-        add(record, "hw_reason", refusal.reason().name());
-        add(record, "hw_detail", refusal.detail());
-        add(record, "hw_relay_source", source);
+        add(record, REASON, refusal.reason().name());
+        add(record, DETAIL, refusal.detail());
+        add(record, SOURCE, source);
         add(record, "hw_payload_bytes", Integer.toString(payload.length));
         if (kept.length < payload.length) {
-            add(record, "hw_payload_truncated", "true");
+            add(record, PAYLOAD_TRUNCATED, "true");
         }
         refusal.columns().entrySet().stream()
                 .filter(column -> !column.getKey().equals("payload"))
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(column -> add(record, "hw_column_" + column.getKey(), column.getValue()));
+                .forEach(column -> addColumn(record, column.getKey(), column.getValue()));
         return record;
+    }
+
+    /// The columns of the row in a record of the quarantine; empty if one of them was cut.
+    public static Optional<Map<String, String>> wholeColumns(ConsumerRecord<byte[], byte[]> record) {
+        var columns = new HashMap<String, String>();
+        for (var header : record.headers()) {
+            if (header.key().equals(PAYLOAD_TRUNCATED) || header.key().equals(COLUMNS_TRUNCATED)) {
+                return Optional.empty();
+            }
+            if (header.key().startsWith(COLUMN) && header.value() != null) {
+                columns.put(header.key().substring(COLUMN.length()), new String(header.value(), UTF_8));
+            }
+        }
+        columns.put("payload", record.value() == null ? "" : new String(record.value(), UTF_8));
+        return Optional.of(columns);
+    }
+
+    private static void addColumn(ProducerRecord<byte[], byte[]> record, String name, String value) {
+        add(record, COLUMN + name, value);
+        if (value.getBytes(UTF_8).length > MAX_HEADER_BYTES) {
+            add(record, COLUMNS_TRUNCATED, name);
+        }
     }
 
     private static void add(ProducerRecord<byte[], byte[]> record, String name, String value) {

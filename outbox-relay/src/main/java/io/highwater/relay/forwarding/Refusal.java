@@ -32,7 +32,7 @@ public record Refusal(Reason reason, String detail, Map<String, String> columns)
     }
 
     /// The reason if `failure` is about the record itself; empty if the same record may succeed later.
-    static Optional<Reason> reasonOf(Throwable failure) {
+    public static Optional<Reason> reasonOf(Throwable failure) {
         return switch (failure) {
             case RecordTooLargeException _, RecordBatchTooLargeException _ -> Optional.of(Reason.TOO_LARGE);
             case InvalidTopicException _ -> Optional.of(Reason.INVALID_TOPIC);

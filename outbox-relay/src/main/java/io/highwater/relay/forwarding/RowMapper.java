@@ -31,11 +31,18 @@ public final class RowMapper {
         if (!(change.get("after") instanceof Struct after)) {
             return new Mapping.Skip();
         }
+        return map(textColumns(after));
+    }
+
+    /// Decides whether a row can be sent: the answer is never [Mapping.Skip].
+    ///
+    /// @param columns those that hold text, by name
+    public static Mapping map(Map<String, String> columns) {
         try {
-            var row = read(after);
+            var row = read(columns);
             return new Mapping.Forward(row, toRecord(row));
         } catch (MalformedRow malformed) {
-            return new Mapping.Refuse(new Refusal(malformed.reason, malformed.detail, textColumns(after)));
+            return new Mapping.Refuse(new Refusal(malformed.reason, malformed.detail, columns));
         }
     }
 
@@ -57,34 +64,28 @@ public final class RowMapper {
         return columns;
     }
 
-    private static OutboxRow read(Struct columns) throws MalformedRow {
+    private static OutboxRow read(Map<String, String> columns) throws MalformedRow {
         return new OutboxRow(
                 required(columns, "id"),
                 topic(required(columns, "topic")),
                 required(columns, "message_key"),
                 required(columns, "type"),
                 required(columns, "source"),
-                optional(columns, "subject"),
+                columns.get("subject"),
                 required(columns, "payload"),
                 timestamp(required(columns, "created_at")),
-                optional(columns, "traceparent"),
-                optional(columns, "tracestate"),
-                optional(columns, "correlation_id"),
-                optional(columns, "causation_id"));
+                columns.get("traceparent"),
+                columns.get("tracestate"),
+                columns.get("correlation_id"),
+                columns.get("causation_id"));
     }
 
-    private static String required(Struct columns, String name) throws MalformedRow {
-        var value = optional(columns, name);
+    private static String required(Map<String, String> columns, String name) throws MalformedRow {
+        var value = columns.get(name);
         if (value == null || value.isEmpty()) {
             throw new MalformedRow(Refusal.Reason.MALFORMED_ROW, "column %s is missing or empty".formatted(name));
         }
         return value;
-    }
-
-    /// Null also for a column that the table does not have, or that holds no text.
-    private static @Nullable String optional(Struct columns, String name) {
-        var field = columns.schema().field(name);
-        return field != null && columns.get(field) instanceof String text ? text : null;
     }
 
     private static String topic(String name) throws MalformedRow {

@@ -4,7 +4,6 @@ import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.Relays.Action;
 import io.highwater.relay.source.SourceStatus;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -15,7 +14,6 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
 /// `GET /actuator/relay`, `GET /actuator/relay/{source}`, and `POST /actuator/relay/{source}` with
@@ -68,16 +66,8 @@ public class RelayEndpoint {
                 String.join(", ", relays.statuses().keySet()));
     }
 
-    /// A problem (RFC 9457) in the form that the services use.
     private static WebEndpointResponse<Object> refusal(
             HttpStatus status, String field, @Nullable String value, String allowed) {
-        var reason = "must be one of " + allowed;
-        var violation = Map.of("field", field, "value", value == null ? "" : value, "reason", reason);
-        var problem = Map.of(
-                "title", status.getReasonPhrase(),
-                "status", status.value(),
-                "detail", field + " " + reason,
-                "violations", List.of(violation));
-        return new WebEndpointResponse<>(problem, status.value(), MediaType.APPLICATION_PROBLEM_JSON);
+        return Problems.violation(status, field, value, "must be one of " + allowed);
     }
 }

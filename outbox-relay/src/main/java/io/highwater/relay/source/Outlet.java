@@ -1,6 +1,5 @@
 package io.highwater.relay.source;
 
-import io.highwater.kafka.Complaint;
 import io.highwater.relay.forwarding.BatchForwarder;
 import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingListener;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
@@ -34,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /// @param delivery what is promised: {@link Delivery#EXACTLY_ONCE} or {@link Delivery#AT_LEAST_ONCE}
 record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forwarder forwarder) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
-    private static final int ANSWER_WITHIN_MS = 5_000;
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
     /// Of a relay that died, consumers wait so long for what came after it, unless it is back or replaced before.
@@ -42,12 +39,11 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
 
     /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
     static Optional<String> problem(RelaySettings settings) {
-        var client = clientSettings(settings);
-        try (var admin = Admin.create(withTimeouts(client))) {
+        try (var admin = Clients.admin(settings)) {
             admin.describeCluster().nodes().get();
             return Optional.empty();
         } catch (ExecutionException | KafkaException failed) {
-            return Optional.of(complaint(client, failed));
+            return Optional.of(Clients.complaint(settings, failed));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.of("the relay stops");
@@ -60,10 +56,10 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
     /// @throws KafkaException        if the cluster does not answer
     /// @throws IllegalStateException if it cannot do what the settings want
     static Outlet open(Source source, RelaySettings settings, ForwardingListener listener) throws SQLException {
-        var client = clientSettings(settings);
+        var client = Clients.settings(settings);
         var file = new PositionFile(EngineProperties.positionFile(source, settings));
         var patience = new Patience(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
-        var topics = new BrokerTopics(client, settings.quarantineTopic());
+        var topics = new BrokerTopics(settings);
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
         if (settings.delivery() != Delivery.AT_LEAST_ONCE) {
             var positions = new PositionTopic(source, new SourceDatabase(source).serverId(), client);
@@ -89,7 +85,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
             Map<String, Object> client,
             PositionTopic positions,
             PositionFile file) {
-        try (var admin = Admin.create(withTimeouts(client))) {
+        try (var admin = Clients.admin(settings)) {
             // Only a cluster with transactions can do this; a producer would not say so plainly.
             admin.fenceProducers(List.of(transactionalId(source))).all().get();
             positions.create(admin);
@@ -98,7 +94,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
             return Optional.of(producer);
         } catch (ExecutionException | KafkaException failed) {
             var reason = permanentReason(failed instanceof ExecutionException ? failed.getCause() : failed)
-                    .orElseThrow(() -> new KafkaException(complaint(client, failed), failed));
+                    .orElseThrow(() -> new KafkaException(Clients.complaint(settings, failed), failed));
             if (settings.delivery() == Delivery.EXACTLY_ONCE) {
                 throw new IllegalStateException(
                         "highwater.relay.delivery is exactly-once, but %s; with auto the relay sends at least once"
@@ -152,27 +148,6 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
                 producer.close(Duration.ZERO);
             }
         }
-    }
-
-    private static Map<String, Object> clientSettings(RelaySettings settings) {
-        var client = new HashMap<String, Object>(settings.producer());
-        client.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, settings.bootstrapServers());
-        client.putIfAbsent(ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "1000");
-        return client;
-    }
-
-    private static Map<String, Object> withTimeouts(Map<String, Object> client) {
-        var settings = new HashMap<>(client);
-        settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, ANSWER_WITHIN_MS);
-        settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ANSWER_WITHIN_MS);
-        return settings;
-    }
-
-    private static String complaint(Map<String, Object> client, Throwable failed) {
-        return Complaint.of(
-                failed,
-                String.valueOf(client.get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)),
-                String.valueOf(client.getOrDefault(AdminClientConfig.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT")));
     }
 
     private static Map<String, Object> producerSettings(Source source, Map<String, Object> client) {

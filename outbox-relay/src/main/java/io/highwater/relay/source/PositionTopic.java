@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -22,7 +21,6 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -93,25 +91,12 @@ final class PositionTopic {
             return;
         }
         try {
-            create(admin, PREFERRED_CONFIG);
+            KeptTopics.create(admin, NAME, PREFERRED_CONFIG);
         } catch (ExecutionException failed) {
             if (!isAboutSettings(failed.getCause())) {
                 throw failed;
             }
-            create(admin, NEEDED);
-        }
-    }
-
-    private static void create(Admin admin, Map<String, String> configuration)
-            throws ExecutionException, InterruptedException {
-        try {
-            admin.createTopics(List.of(new NewTopic(NAME, Optional.of(1), Optional.empty()).configs(configuration)))
-                    .all()
-                    .get();
-        } catch (ExecutionException failed) {
-            if (!(failed.getCause() instanceof TopicExistsException)) {
-                throw failed;
-            }
+            KeptTopics.create(admin, NAME, NEEDED);
         }
     }
 

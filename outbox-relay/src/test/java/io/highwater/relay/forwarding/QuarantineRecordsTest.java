@@ -34,7 +34,7 @@ class QuarantineRecordsTest {
 
         var record = records.record(new Refusal(Refusal.Reason.TOO_LARGE, "", Map.of("payload", payload)));
 
-        assertThat(record.value()).hasSize(512 * 1024 - 1);
+        assertThat(record.value()).hasSize(900_000 - 1);
         assertThat(payload).startsWith(new String(record.value(), UTF_8));
         assertThat(header(record, "hw_payload_bytes")).isEqualTo("2000001");
         assertThat(header(record, "hw_payload_truncated")).isEqualTo("true");

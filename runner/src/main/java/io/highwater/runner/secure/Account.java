@@ -44,7 +44,11 @@ record Account(String process, String role, List<String> reads, List<String> dec
                     List.of(Topics.ORDER_COMMANDS, Topics.INVENTORY_COMMANDS, Topics.PAYMENT_COMMANDS)),
             new Account(Ports.NOTIFICATION, "notifications", List.of(Topics.ORDERS_EVENTS), OF_NOTIFICATIONS),
             new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of(Topics.NOTIFICATIONS_DLQ), OF_NOTIFICATIONS),
-            new Account(Ports.RELAY, "relay", List.of(), List.of("outbox_quarantine", "__outbox_positions")),
+            new Account(
+                    Ports.RELAY,
+                    "relay",
+                    List.of(),
+                    List.of("outbox_quarantine", "outbox_quarantine_decisions", "__outbox_positions")),
             new Account(Ports.CONSOLE, "", List.of(), List.of()),
             new Account(Ports.INSIGHTS, "", List.of(Topics.ORDERS_EVENTS), List.of()),
             new Account(Ports.CONNECT, "relay", List.of(Topics.ORDERS_EVENTS), List.of()));
@@ -86,8 +90,10 @@ record Account(String process, String role, List<String> reads, List<String> dec
         if (process.equals(Ports.RELAY)) {
             ALL.stream()
                     .flatMap(account -> account.declares.stream())
-                    .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));
-            acls.addAll(onTopic("__outbox_positions", AclOperation.READ));
+                    .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE, AclOperation.READ)));
+            for (String kept : List.of("outbox_quarantine", "outbox_quarantine_decisions")) {
+                acls.addAll(onTopic(kept, AclOperation.ALTER_CONFIGS, AclOperation.DESCRIBE_CONFIGS));
+            }
             acls.add(allow(
                     new ResourcePattern(ResourceType.TRANSACTIONAL_ID, process + "-", PatternType.PREFIXED),
                     AclOperation.WRITE));

@@ -1,0 +1,82 @@
+package io.highwater.relay.operations;
+
+import static org.springframework.http.HttpStatus.BAD_REQUEST;
+
+import io.highwater.relay.quarantine.Decision;
+import io.highwater.relay.quarantine.Quarantine;
+import io.highwater.relay.quarantine.Quarantine.Answer;
+import java.security.Principal;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// `GET /actuator/quarantine?limit=N`, and `POST /actuator/quarantine/{id}` with
+/// `{"action": "redrive" | "discard", "reason": "…"}`.
+@Component
+@WebEndpoint(id = "quarantine")
+public class QuarantineEndpoint {
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int LARGEST_LIMIT = 1_000;
+    private static final int LONGEST_REASON = 1_000;
+
+    private final Quarantine quarantine;
+
+    QuarantineEndpoint(Quarantine quarantine) {
+        this.quarantine = quarantine;
+    }
+
+    /// The number of open rows, and the oldest ones.
+    @ReadOperation
+    public WebEndpointResponse<Object> rows(@Nullable String limit) {
+        if (limit == null) {
+            return response(quarantine.list(DEFAULT_LIMIT));
+        }
+        return limit.matches("[0-9]{1,4}") && Integer.parseInt(limit) <= LARGEST_LIMIT
+                ? response(quarantine.list(Integer.parseInt(limit)))
+                : Problems.violation(BAD_REQUEST, "limit", limit, "must be a number from 0 to " + LARGEST_LIMIT);
+    }
+
+    /// Settles one row, and answers with the decision as it was recorded.
+    ///
+    /// @param login    the token's subject, which is recorded as the operator
+    /// @param operator the name that is recorded on a platform without tokens
+    @WriteOperation
+    public WebEndpointResponse<Object> decide(
+            @Selector String id,
+            @Nullable String action,
+            @Nullable String reason,
+            @Nullable String operator,
+            @Nullable Principal login) {
+        var wanted = Arrays.stream(Decision.Action.values())
+                .filter(known -> known.name().equalsIgnoreCase(action))
+                .findFirst();
+        if (wanted.isEmpty()) {
+            return Problems.violation(BAD_REQUEST, "action", action, "must be one of redrive, discard");
+        }
+        if (reason == null || reason.isBlank() || reason.length() > LONGEST_REASON) {
+            return Problems.violation(
+                    BAD_REQUEST, "reason", reason, "must be a text of 1 to %s characters".formatted(LONGEST_REASON));
+        }
+        if (operator != null && !operator.matches("\\P{Cc}{1,128}")) {
+            return Problems.violation(BAD_REQUEST, "operator", operator, "must be one line of 1 to 128 characters");
+        }
+        var name = login == null ? operator : login.getName();
+        return response(quarantine.decide(id, wanted.get(), reason, name == null ? "unknown" : name));
+    }
+
+    private static WebEndpointResponse<Object> response(Answer answer) {
+        return switch (answer) {
+            case Answer.Listing listing -> new WebEndpointResponse<>(listing);
+            case Answer.Decided(var decision) -> new WebEndpointResponse<>(decision);
+            case Answer.NoSuchRow(var why) -> Problems.of(HttpStatus.NOT_FOUND, why);
+            case Answer.Impossible(var why) -> Problems.of(HttpStatus.CONFLICT, why);
+            case Answer.Unavailable(var why) -> Problems.of(HttpStatus.SERVICE_UNAVAILABLE, why);
+        };
+    }
+}

@@ -1,0 +1,222 @@
+package io.highwater.relay.quarantine;
+
+import io.highwater.relay.forwarding.Mapping;
+import io.highwater.relay.forwarding.QuarantineRecords;
+import io.highwater.relay.forwarding.Refusal;
+import io.highwater.relay.forwarding.RowMapper;
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.RelaySettings;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/// Shows the open rows of the quarantine, and carries out an operator's decision about one.
+///
+/// Thread-safety: any thread; callers take turns.
+@Component
+public class Quarantine implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
+    private static final long TURN_WITHIN_SECONDS = 10;
+
+    private final RelaySettings settings;
+    private final ReentrantLock turn = new ReentrantLock(true);
+
+    private @Nullable QuarantineTopics topics;
+    private volatile Count count = new Count.Unknown("it has not been read yet");
+    private volatile @Nullable Thread watcher;
+
+    /// How many rows are open.
+    public sealed interface Count {
+        record Known(long rows) implements Count {}
+
+        record Unknown(String why) implements Count {}
+    }
+
+    /// The answer to a request. Each `why` is one sentence.
+    public sealed interface Answer {
+        /// @param count all open rows
+        /// @param rows  the oldest ones
+        record Listing(long count, List<QuarantinedRow> rows) implements Answer {}
+
+        record Decided(Decision decision) implements Answer {}
+
+        record NoSuchRow(String why) implements Answer {}
+
+        /// Nothing was changed.
+        record Impossible(String why) implements Answer {}
+
+        /// The cluster failed. A decision may have been carried out in part or as a whole.
+        record Unavailable(String why) implements Answer {}
+    }
+
+    Quarantine(RelaySettings settings, MeterRegistry meters) {
+        this.settings = settings;
+        Gauge.builder(
+                        "highwater.relay.quarantine.open",
+                        () -> count instanceof Count.Known(long rows) ? (double) rows : Double.NaN)
+                .description("Quarantined rows of all relays that were neither redriven nor discarded")
+                .register(meters);
+    }
+
+    /// As of the last look, which is at most `highwater.relay.lag-interval` ago. Does not block.
+    public Count count() {
+        return count;
+    }
+
+    /// The oldest open rows, as of now.
+    public Answer list(int limit) {
+        return inTurn((_, open) -> new Answer.Listing(open.count(), open.oldest(limit)));
+    }
+
+    /// Redrives or discards an open row, and records who did it and why.
+    public Answer decide(String id, Decision.Action action, String reason, String operator) {
+        return inTurn((topics, open) -> {
+            var entry = open.find(id).orElse(null);
+            if (entry == null) {
+                return open.wasDecided(id)
+                        ? new Answer.Impossible("Row %s was already redriven or discarded.".formatted(id))
+                        : new Answer.NoSuchRow("There is no such row among the oldest rows of the quarantine.");
+            }
+            var decision = new Decision(
+                    id, action, reason, operator, Instant.now(), entry.row().at());
+            if (action == Decision.Action.REDRIVE) {
+                return redrive(topics, entry, decision);
+            }
+            topics.write(List.of(), decision);
+            return decided(decision);
+        });
+    }
+
+    private static Answer redrive(QuarantineTopics topics, OpenRows.Entry entry, Decision decision)
+            throws ExecutionException, InterruptedException {
+        var columns = topics.recordOf(entry).flatMap(QuarantineRecords::wholeColumns);
+        if (columns.isEmpty()) {
+            return neverSendable("the quarantine holds only a part of it");
+        }
+        var mapping = RowMapper.map(columns.get());
+        if (!(mapping instanceof Mapping.Forward(var _, var record))) {
+            return neverSendable(((Mapping.Refuse) mapping).refusal().detail());
+        }
+        if (topics.describe(record.topic()).isEmpty()) {
+            return new Answer.Impossible("Topic %s does not exist: create it first.".formatted(record.topic()));
+        }
+        try {
+            topics.write(List.of(record), decision);
+            return decided(decision);
+        } catch (ExecutionException failed) {
+            var cause = failed.getCause();
+            if (cause == null || Refusal.reasonOf(cause).isEmpty()) {
+                throw failed;
+            }
+            return new Answer.Impossible(
+                    "Topic %s still refuses the row: %s".formatted(record.topic(), cause.getMessage()));
+        }
+    }
+
+    private static Answer neverSendable(String why) {
+        return new Answer.Impossible(
+                "The row cannot be sent (%s): write a corrected row to the outbox, and discard this one."
+                        .formatted(why));
+    }
+
+    private static Answer decided(Decision decision) {
+        LOG.atInfo()
+                .addKeyValue("id", decision.id())
+                .addKeyValue("action", decision.action())
+                .addKeyValue("operator", decision.operator())
+                .log("a quarantined row is settled");
+        return new Answer.Decided(decision);
+    }
+
+    private interface Request {
+        Answer answer(QuarantineTopics topics, OpenRows open) throws ExecutionException, InterruptedException;
+    }
+
+    private Answer inTurn(Request request) {
+        try {
+            if (!turn.tryLock(TURN_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+                return new Answer.Unavailable("The quarantine is still being read; try again.");
+            }
+            try {
+                return answer(request);
+            } finally {
+                turn.unlock();
+            }
+        } catch (InterruptedException | InterruptException _) {
+            Thread.currentThread().interrupt();
+            return new Answer.Unavailable("The relay stops.");
+        }
+    }
+
+    private Answer answer(Request request) throws InterruptedException {
+        try {
+            if (topics == null) {
+                topics = new QuarantineTopics(settings);
+            }
+            var open = topics.openRows();
+            var answer = request.answer(topics, open);
+            count = new Count.Known(open.count());
+            return answer;
+        } catch (InterruptException stopped) {
+            throw stopped;
+        } catch (ExecutionException | KafkaException failed) {
+            var why = Clients.complaint(settings, failed);
+            count = new Count.Unknown(why);
+            return new Answer.Unavailable("The quarantine cannot be used: " + why);
+        }
+    }
+
+    @Override
+    public void start() {
+        watcher = Thread.ofVirtual().name("quarantine-watch").start(this::watch);
+    }
+
+    private void watch() {
+        try {
+            while (true) {
+                var _ = list(0);
+                Thread.sleep(settings.lagInterval());
+            }
+        } catch (InterruptedException _) {
+            closeTopics();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void closeTopics() {
+        turn.lock();
+        try {
+            if (topics != null) {
+                topics.close();
+                topics = null;
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void stop() {
+        var running = watcher;
+        watcher = null;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return watcher != null;
+    }
+}

@@ -1,0 +1,174 @@
+package io.highwater.relay.quarantine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.RelaySettings;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The topic of quarantined rows and the topic of decisions. Every call throws a `KafkaException` or an
+/// `ExecutionException` if the cluster refuses it or is silent for some seconds.
+///
+/// Thread-safety: none.
+final class QuarantineTopics implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QuarantineTopics.class);
+    private static final int ROWS_HELD = 10_000;
+
+    private final RelaySettings settings;
+    private final String rowsTopic;
+    private final String decisionsTopic;
+    private final Admin admin;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+    private final Map<String, Uuid> topicIds = new HashMap<>();
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+    private OpenRows open = new OpenRows(ROWS_HELD);
+
+    QuarantineTopics(RelaySettings settings) {
+        this.settings = settings;
+        rowsTopic = settings.quarantineTopic();
+        decisionsTopic = rowsTopic + "_decisions";
+        consumer = Clients.consumer(settings, "relay-quarantine");
+        admin = Clients.admin(settings);
+    }
+
+    /// Reads what is new in both topics.
+    OpenRows openRows() throws ExecutionException, InterruptedException {
+        var topics = new HashMap<String, TopicDescription>();
+        var ids = new HashMap<String, Uuid>();
+        for (var name : List.of(decisionsTopic, rowsTopic)) {
+            describe(name).ifPresent(topic -> {
+                topics.put(name, topic);
+                ids.put(name, topic.topicId());
+            });
+        }
+        if (!ids.equals(topicIds)) {
+            for (var name : ids.keySet()) {
+                KeptTopics.keep(admin, name);
+            }
+            topicIds.clear();
+            topicIds.putAll(ids);
+            forget();
+        }
+        Optional.ofNullable(topics.get(decisionsTopic)).ifPresent(topic -> readOn(topic, this::noteDecision));
+        Optional.ofNullable(topics.get(rowsTopic)).ifPresent(topic -> readOn(topic, this::noteRow));
+        if (open.hasRoomForCounted()) {
+            forget();
+            return openRows();
+        }
+        return open;
+    }
+
+    private void forget() {
+        open = new OpenRows(ROWS_HELD);
+        nextOffsets.clear();
+    }
+
+    private void readOn(TopicDescription topic, Consumer<ConsumerRecord<byte[], byte[]>> reader) {
+        var partitions = topic.partitions().stream()
+                .map(info -> new TopicPartition(topic.name(), info.partition()))
+                .toList();
+        consumer.assign(partitions);
+        consumer.endOffsets(partitions).forEach((partition, end) -> {
+            var from = nextOffsets.getOrDefault(partition, 0L);
+            Clients.read(consumer, partition, from, end, record -> {
+                reader.accept(record);
+                nextOffsets.put(partition, record.offset() + 1);
+                return true;
+            });
+            nextOffsets.merge(partition, end, Math::max);
+        });
+    }
+
+    private void noteRow(ConsumerRecord<byte[], byte[]> record) {
+        var partition = new TopicPartition(record.topic(), record.partition());
+        open.add(new OpenRows.Entry(QuarantinedRow.of(record), partition, record.offset()));
+    }
+
+    private void noteDecision(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            Optional.ofNullable(record.value())
+                    .map(json -> JsonMapper.shared().readValue(json, Decision.class))
+                    .ifPresent(open::add);
+        } catch (JacksonException _) {
+            LOG.atWarn()
+                    .addKeyValue("topic", record.topic())
+                    .addKeyValue("offset", record.offset())
+                    .log("a record that is no decision is skipped");
+        }
+    }
+
+    /// The whole record of a row; empty if it was deleted from the topic.
+    Optional<ConsumerRecord<byte[], byte[]>> recordOf(OpenRows.Entry entry) {
+        var found = new HashMap<Long, ConsumerRecord<byte[], byte[]>>();
+        Clients.read(consumer, entry.partition(), entry.offset(), entry.offset() + 1, record -> {
+            found.put(record.offset(), record);
+            return false;
+        });
+        return Optional.ofNullable(found.get(entry.offset()));
+    }
+
+    /// Empty if there is no such topic.
+    Optional<TopicDescription> describe(String topic) throws ExecutionException, InterruptedException {
+        try {
+            return Optional.ofNullable(
+                    admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic));
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof UnknownTopicOrPartitionException) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    /// Sends `rows`, and then the decision: a failure in between leaves the row open, and never loses it.
+    void write(List<ProducerRecord<byte[], byte[]>> rows, Decision decision)
+            throws ExecutionException, InterruptedException {
+        if (!topicIds.containsKey(decisionsTopic)) {
+            KeptTopics.create(admin, decisionsTopic);
+        }
+        var client = Clients.settings(settings);
+        client.put(ProducerConfig.CLIENT_ID_CONFIG, "relay-quarantine");
+        client.put(ProducerConfig.ACKS_CONFIG, "all");
+        client.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        client.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 10_000);
+        client.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 5_000);
+        client.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 10_000);
+        try (var producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (var row : rows) {
+                producer.send(row).get();
+            }
+            var json = JsonMapper.shared().writeValueAsBytes(decision);
+            producer.send(new ProducerRecord<>(decisionsTopic, decision.id().getBytes(UTF_8), json))
+                    .get();
+        }
+        open.add(decision);
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        consumer.close();
+    }
+}

@@ -1,0 +1,45 @@
+package io.highwater.relay.quarantine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.relay.forwarding.QuarantineRecords;
+import java.time.Instant;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/// What an operator sees of a row in the quarantine. Long texts are shortened; what the row lacks is empty.
+///
+/// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL
+/// @param source the relay's name for its database
+/// @param reason a [io.highwater.relay.forwarding.Refusal.Reason], a colon and the details
+/// @param at     when it was quarantined
+public record QuarantinedRow(
+        String id, String source, String topic, String key, String type, String reason, Instant at, String payload) {
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,128}");
+    private static final int MOST_CHARACTERS = 256;
+
+    static QuarantinedRow of(ConsumerRecord<byte[], byte[]> record) {
+        var id = header(record, QuarantineRecords.COLUMN + "id");
+        return new QuarantinedRow(
+                ID.matcher(id).matches() ? id : "record-%s-%s".formatted(record.partition(), record.offset()),
+                header(record, QuarantineRecords.SOURCE),
+                header(record, QuarantineRecords.COLUMN + "topic"),
+                header(record, QuarantineRecords.COLUMN + "message_key"),
+                header(record, QuarantineRecords.COLUMN + "type"),
+                header(record, QuarantineRecords.REASON) + ": " + header(record, QuarantineRecords.DETAIL),
+                Instant.ofEpochMilli(record.timestamp()),
+                record.value() == null ? "" : shorten(record.value()));
+    }
+
+    private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
+        var header = record.headers().lastHeader(name);
+        return header == null || header.value() == null ? "" : shorten(header.value());
+    }
+
+    private static String shorten(byte[] bytes) {
+        var text = new String(bytes, UTF_8);
+        return text.codePointCount(0, text.length()) <= MOST_CHARACTERS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MOST_CHARACTERS)) + "…";
+    }
+}
