@@ -122,6 +122,7 @@ class ExactlyOnceIT {
         var rows = written.join();
 
         assertThat(read(kafka.bootstrapServers(), rows)).containsExactlyElementsOf(payloads(0, rows));
+        assertThat(status().heals()).isZero();
     }
 
     @Test

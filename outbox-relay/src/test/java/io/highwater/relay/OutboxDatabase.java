@@ -11,8 +11,7 @@ import java.util.UUID;
 /// A PostgreSQL server that can be stopped and started on its data, with the outbox table as a service's migration
 /// makes it, save for the checks that keep poison out: the relay has to stand it.
 final class OutboxDatabase implements AutoCloseable {
-    private static final String[] SCHEMA = {
-        "CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay'",
+    private static final String[] TABLE = {
         """
         CREATE TABLE outbox_event (
             id uuid NOT NULL, topic text, message_key text, type text, source text, subject text, payload text,
@@ -39,10 +38,13 @@ final class OutboxDatabase implements AutoCloseable {
         var settings = Map.of(
                 "wal_level", "logical", "max_replication_slots", "10", "synchronous_commit", "on", "fsync", "off");
         var database = new OutboxDatabase(Postgres.start(settings));
-        for (var statement : SCHEMA) {
-            database.execute(statement);
-        }
+        database.execute("CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay'");
+        database.createTable();
         return database;
+    }
+
+    void createTable() throws SQLException {
+        execute(String.join(";", TABLE));
     }
 
     String host() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.Link;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.testing.TestBroker;
@@ -158,7 +159,7 @@ class RelayIT {
 
         var restarts = status().restarts();
         database.stop();
-        await().atMost(Duration.ofSeconds(10)).until(() -> !status().state().equals("STREAMING"));
+        await().atMost(Duration.ofSeconds(10)).until(() -> status().link() == Link.DATABASE);
         database.startAgain();
         insert(10, 20);
 
@@ -281,22 +282,6 @@ class RelayIT {
     }
 
     @Test
-    void aDroppedSlotIsHealedFromTheRowsThatAreKept() throws SQLException {
-        startRelay();
-        awaitStreaming();
-        insert(0, 5);
-        reader.readUntil(payloads(0, 5));
-        stopRelay();
-
-        database.execute("SELECT pg_drop_replication_slot('outbox_orders')");
-        insert(5, 10);
-        startRelay();
-
-        reader.readUntil(payloads(0, 10));
-        assertThat(reader.distinctPayloads()).containsExactlyElementsOf(payloads(0, 10));
-    }
-
-    @Test
     void aLostSlotThatCannotBeDroppedIsNamedAndHealedOnceItCan() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -314,21 +299,7 @@ class RelayIT {
         database.execute("ALTER ROLE relay REPLICATION");
         insert(5, 10);
         reader.readUntil(payloads(0, 10));
-        assertThat(reader.distinctPayloads()).containsExactlyElementsOf(payloads(0, 10));
-    }
-
-    @Test
-    void aDatabaseWithoutItsPublicationIsWaitedFor() throws SQLException {
-        stopRelay();
-        database.execute("DROP PUBLICATION outbox");
-
-        startRelay();
-        await().until(() -> status().state().equals("WAITING"));
-        assertThat(status().detail()).contains("publication outbox");
-        database.publish();
-        insert(0, 3);
-
-        reader.readUntil(payloads(0, 3));
+        assertThat(reader.payloads()).containsExactlyElementsOf(payloads(0, 10));
     }
 
     @Test
@@ -407,14 +378,18 @@ class RelayIT {
         startRelay();
         awaitStreaming();
         var restarts = status().restarts();
+        var heals = status().heals();
 
         relays().act("orders", Relays.Action.PAUSE);
         await().until(() -> status().state().equals("HALTED"));
+        assertThat(status().link()).isEqualTo(Link.SOURCE);
+        assertThat(status().detail()).contains("paused");
         insert(0, 5);
         relays().act("orders", Relays.Action.RESUME);
 
         reader.readUntil(payloads(0, 5));
         assertThat(status().restarts()).isEqualTo(restarts);
+        assertThat(status().heals()).isEqualTo(heals);
     }
 
     @Test

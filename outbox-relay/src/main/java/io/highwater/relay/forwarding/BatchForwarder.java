@@ -37,16 +37,18 @@ public final class BatchForwarder implements Forwarder {
     private final QuarantineRecords quarantine;
     private final ForwardingListener listener;
     private final Patience patience;
-    private final RowMapper mapper = new RowMapper();
+    private final RowMapper mapper;
 
     public BatchForwarder(
             Producer<byte[], byte[]> producer,
+            RowMapper mapper,
             Topics topics,
             QuarantineRecords quarantine,
             ForwardingListener listener,
             Patience patience) {
         this.producer = producer;
         this.topics = new KnownTopics(topics, listener, patience);
+        this.mapper = mapper;
         this.quarantine = quarantine;
         this.listener = listener;
         this.patience = patience;
@@ -157,7 +159,7 @@ public final class BatchForwarder implements Forwarder {
             } catch (java.util.concurrent.TimeoutException _) {
                 topics.stopIfAsked();
                 topics.failIfDeleted(topic);
-                listener.waits("no acknowledgement since " + waitedSince);
+                listener.waits("no acknowledgement from the broker since " + waitedSince);
                 if (System.nanoTime() - beganNs > patience.broker().toNanos()) {
                     throw new ForwardingFailedException("no acknowledgement since " + waitedSince);
                 }

@@ -16,8 +16,11 @@ public interface ForwardingListener {
     /// Everything that was read is acknowledged, and the position is on its way to disk.
     void settled();
 
-    /// The batch in flight waits, for the broker or for a topic. Told again and again while it does.
+    /// The batch in flight waits for the broker. Told again and again while it does.
     void waits(String reason);
+
+    /// The batch in flight waits for a topic to be created. Told again and again while it does.
+    void waitsForTopic(String topic);
 
     /// The broker has taken a record.
     void resumes();

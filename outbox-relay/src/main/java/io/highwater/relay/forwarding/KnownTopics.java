@@ -81,7 +81,7 @@ final class KnownTopics {
                         remember(topic);
                         return false;
                     }
-                    listener.waits("topic %s does not exist".formatted(topic));
+                    listener.waitsForTopic(topic);
                 }
             }
             Thread.sleep(patience.betweenLooks());

@@ -10,6 +10,7 @@ public sealed interface Mapping {
     /// An outbox row that can never be sent as it is.
     record Refuse(Refusal refusal) implements Mapping {}
 
-    /// Not an inserted row: a heartbeat, a logical message, an update or delete by hand.
+    /// Not an inserted row: a heartbeat, a logical message, an update or delete by hand. Or a row that
+    /// a heal has found in its topic.
     record Skip() implements Mapping {}
 }

@@ -1,12 +1,12 @@
 package io.highwater.relay.forwarding;
 
-import java.util.HashMap;
-import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /// The records of the quarantine topic: the row as far as it could be read, and why it was refused.

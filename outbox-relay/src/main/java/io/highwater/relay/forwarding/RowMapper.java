@@ -8,6 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -16,12 +17,19 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /// Maps a change event of an outbox table to the record that consumers see: CloudEvents 1.0 in binary mode.
-/// Pure, and trusts nothing: whatever stands in the row, the answer is a mapping and never an exception.
+/// It trusts nothing: whatever stands in the row, the answer is a mapping and never an exception.
 public final class RowMapper {
     /// Kafka's rule for topic names; `.` and `..` and names of internal topics are refused besides.
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
     private static final String INTERNAL_TOPIC_PREFIX = "__";
+
+    private final Predicate<OutboxRow> isSent;
+
+    /// @param isSent whether a row that a snapshot has read is in its topic already
+    public RowMapper(Predicate<OutboxRow> isSent) {
+        this.isSent = isSent;
+    }
 
     /// Decides what becomes of one change event.
     public Mapping map(SourceRecord event) {
@@ -31,7 +39,10 @@ public final class RowMapper {
         if (!(change.get("after") instanceof Struct after)) {
             return new Mapping.Skip();
         }
-        return map(textColumns(after));
+        var mapping = map(textColumns(after));
+        return "r".equals(change.get("op")) && mapping instanceof Mapping.Forward(var row, var _) && isSent.test(row)
+                ? new Mapping.Skip()
+                : mapping;
     }
 
     /// Decides whether a row can be sent: the answer is never [Mapping.Skip].

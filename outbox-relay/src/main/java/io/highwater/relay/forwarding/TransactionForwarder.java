@@ -32,13 +32,14 @@ public final class TransactionForwarder implements Forwarder {
     private final QuarantineRecords quarantine;
     private final ForwardingListener listener;
     private final Patience patience;
-    private final RowMapper mapper = new RowMapper();
+    private final RowMapper mapper;
 
     /// @param producer its transactions are initialized
     /// @param position the record which says that everything up to an event was sent
     public TransactionForwarder(
             Producer<byte[], byte[]> producer,
             Function<SourceRecord, ProducerRecord<byte[], byte[]>> position,
+            RowMapper mapper,
             Topics topics,
             QuarantineRecords quarantine,
             ForwardingListener listener,
@@ -46,6 +47,7 @@ public final class TransactionForwarder implements Forwarder {
         this.producer = producer;
         this.position = position;
         this.topics = new KnownTopics(topics, listener, patience);
+        this.mapper = mapper;
         this.quarantine = quarantine;
         this.listener = listener;
         this.patience = patience;
@@ -175,7 +177,7 @@ public final class TransactionForwarder implements Forwarder {
             } catch (TimeoutException unanswered) {
                 topics.stopIfAsked();
                 topicsOf(parcels).forEach(topics::failIfDeleted);
-                listener.waits("the transaction is not committed since " + waitedSince);
+                listener.waits("the broker has not committed the transaction since " + waitedSince);
                 if (System.nanoTime() - beganNs > patience.broker().toNanos()) {
                     throw unanswered;
                 }

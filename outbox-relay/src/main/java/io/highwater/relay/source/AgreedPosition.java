@@ -2,11 +2,15 @@ package io.highwater.relay.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.relay.continuity.Position;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Where a source goes on, though its position is in two places: in a file beside the relay, and in the cluster, in the
 /// transactions of its rows. The file is written after the transaction, so after a crash it may lag. But it travels
@@ -20,6 +24,8 @@ import java.util.concurrent.ExecutionException;
 /// | is not there | the cluster |
 final class AgreedPosition {
     private static final ByteBuffer CLUSTER = ByteBuffer.wrap("cluster".getBytes(UTF_8));
+
+    private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
 
     private AgreedPosition() {}
 
@@ -63,10 +69,16 @@ final class AgreedPosition {
         file.write(Map.of());
     }
 
-    /// Whether rows were sent before, as far as the file knows.
-    static boolean isKnown(PositionFile file) {
-        return file.read().stream()
-                .flatMap(entries -> entries.keySet().stream())
-                .anyMatch(key -> !key.equals(CLUSTER));
+    /// The position that the engine of `source` will find in the file.
+    static Optional<Position> of(Source source, PositionFile file) {
+        var key = JsonMapper.shared().valueToTree(List.of(source.slot(), Map.of("server", source.name())));
+        return file.read().orElseGet(Map::of).entrySet().stream()
+                .filter(entry ->
+                        !entry.getKey().equals(CLUSTER) && entry.getValue().hasRemaining())
+                .filter(entry ->
+                        JsonMapper.shared().readTree(entry.getKey().array()).equals(key))
+                .map(entry -> new Position(
+                        JsonMapper.shared().readValue(entry.getValue().array(), FIELDS)))
+                .findAny();
     }
 }

@@ -8,12 +8,17 @@ import java.util.Properties;
 
 /// The Debezium settings of one source. What is not said here is Debezium's default.
 final class EngineProperties {
+    private static final int WIDEST_ROW_BYTES = 900_000;
+
     private EngineProperties() {}
 
-    static Properties of(Source source, RelaySettings settings) {
+    /// @param snapshotQuery selects the rows of a snapshot, should the engine take one
+    static Properties of(Source source, RelaySettings settings, String snapshotQuery) {
         var properties = new Properties();
         connector(properties, source);
-        reading(properties, source, settings);
+        reading(properties, source);
+        snapshot(properties, source, snapshotQuery);
+        memory(properties, settings);
         position(properties, source, settings);
         return properties;
     }
@@ -38,7 +43,7 @@ final class EngineProperties {
         properties.setProperty("record.processing.threads", "1");
     }
 
-    private static void reading(Properties properties, Source source, RelaySettings settings) {
+    private static void reading(Properties properties, Source source) {
         properties.setProperty("plugin.name", "pgoutput");
         properties.setProperty("slot.name", source.slot());
         // From PostgreSQL 17 on, a standby server can keep a copy of the slot. On older ones this changes nothing.
@@ -51,24 +56,30 @@ final class EngineProperties {
         properties.setProperty("tombstones.on.delete", "false");
         properties.setProperty("extended.headers.enabled", "false");
         properties.setProperty("skipped.operations", "u,d,t");
-        // A position without its slot: read the retained rows again instead of passing over the gap.
-        properties.setProperty("snapshot.mode", "when_needed");
-        properties.setProperty("snapshot.locking.mode", "none");
-        properties.setProperty("snapshot.select.statement.overrides", source.table());
-        properties.setProperty(
-                "snapshot.select.statement.overrides." + source.table(),
-                "SELECT * FROM %s ORDER BY created_at, id".formatted(source.table()));
         properties.setProperty("queue.provider.type", WakingQueue.TYPE);
-        properties.setProperty(
-                WakingQueue.MEMORY, Long.toString(settings.engineMemory().toBytes()));
-        properties.setProperty("max.batch.size", "1024");
-        properties.setProperty("max.queue.size", "2048");
         // How soon a reader that found the queue full looks again.
         properties.setProperty("poll.interval.ms", "10");
         properties.setProperty("driver.socketFactory", WakingSocketFactory.class.getName());
         properties.setProperty("driver.socketFactoryArg", source.slot());
         // Also how soon a connector notices that its database wants to stop, and the database waits for that.
         properties.setProperty("status.update.interval.ms", "2000");
+    }
+
+    private static void snapshot(Properties properties, Source source, String query) {
+        // Without a position, and with one whose slot is gone. GapGuard drops the slot to get a snapshot.
+        properties.setProperty("snapshot.mode", "when_needed");
+        properties.setProperty("snapshot.locking.mode", "none");
+        properties.setProperty("snapshot.select.statement.overrides", source.table());
+        properties.setProperty("snapshot.select.statement.overrides." + source.table(), query);
+    }
+
+    private static void memory(Properties properties, RelaySettings settings) {
+        var bytes = settings.queueBytes(Runtime.getRuntime().maxMemory());
+        properties.setProperty(WakingQueue.MEMORY, Long.toString(bytes));
+        properties.setProperty("max.batch.size", "1024");
+        properties.setProperty("max.queue.size", "2048");
+        // The driver counts rows, and any of them may be as wide as the table allows.
+        properties.setProperty("snapshot.fetch.size", Integer.toString(Math.clamp(bytes / WIDEST_ROW_BYTES, 1, 1024)));
     }
 
     private static void position(Properties properties, Source source, RelaySettings settings) {

@@ -5,6 +5,7 @@ import io.debezium.engine.DebeziumEngine;
 import io.debezium.engine.DebeziumEngine.RecordCommitter;
 import io.debezium.engine.RecordChangeEvent;
 import io.debezium.engine.format.ChangeEventFormat;
+import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One engine and its {@link Outlet}, from start to end.
+/// One engine with its {@link Outlet} and its {@link GapGuard}, from start to end.
 final class EngineRun {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
     private static final Duration BETWEEN_CLOSE_ATTEMPTS = Duration.ofMillis(200);
@@ -27,6 +28,8 @@ final class EngineRun {
 
     private final Source source;
     private final Outlet outlet;
+    private final GapGuard guard;
+    private final Forwarder forwarder;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
     private final AtomicReference<@Nullable String> error = new AtomicReference<>();
     /// The batch in flight has it, then the stop: the engine itself would cut the batch off, and the next one repeat
@@ -35,11 +38,13 @@ final class EngineRun {
 
     private volatile boolean over;
 
-    EngineRun(Source source, RelaySettings settings, Outlet outlet, Runnable onPolling) {
+    EngineRun(Source source, RelaySettings settings, Outlet outlet, GapGuard guard, Runnable onPolling) {
         this.source = source;
         this.outlet = outlet;
+        this.guard = guard;
+        this.forwarder = outlet.forwarder().apply(guard.mapper());
         this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
-                .using(EngineProperties.of(source, settings))
+                .using(EngineProperties.of(source, settings, guard.snapshotQuery()))
                 .using(EngineRun.class.getClassLoader())
                 .using(new DebeziumEngine.ConnectorCallback() {
                     @Override
@@ -57,7 +62,9 @@ final class EngineRun {
             throws InterruptedException {
         turn.acquire();
         try {
-            outlet.forwarder().handleBatch(events, committer);
+            guard.admit(events.stream().map(RecordChangeEvent::record).toList());
+            forwarder.handleBatch(events, committer);
+            guard.sent();
         } finally {
             turn.release();
         }
@@ -76,7 +83,9 @@ final class EngineRun {
         while (root.getCause() != null && !(root instanceof ForwardingFailedException)) {
             root = root.getCause();
         }
-        return "%s: %s".formatted(root.getClass().getSimpleName(), root.getMessage());
+        return root instanceof ForwardingFailedException
+                ? root.getMessage()
+                : "%s: %s".formatted(root.getClass().getSimpleName(), root.getMessage());
     }
 
     /// Blocks until the engine has ended. Returns why; an engine that was stopped ends without a reason.
@@ -86,6 +95,7 @@ final class EngineRun {
         } finally {
             over = true;
             outlet.close();
+            guard.close();
         }
         var reason = error.get();
         return reason == null ? "ended" : reason;
@@ -99,7 +109,7 @@ final class EngineRun {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        outlet.forwarder().stop();
+        forwarder.stop();
         while (!over) {
             try {
                 engine.close();

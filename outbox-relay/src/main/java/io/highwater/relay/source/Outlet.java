@@ -5,6 +5,7 @@ import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.Patience;
 import io.highwater.relay.forwarding.QuarantineRecords;
+import io.highwater.relay.forwarding.RowMapper;
 import io.highwater.relay.forwarding.TransactionForwarder;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -30,7 +32,9 @@ import org.slf4j.LoggerFactory;
 /// run is sent behind its back.
 ///
 /// @param delivery what is promised: {@link Delivery#EXACTLY_ONCE} or {@link Delivery#AT_LEAST_ONCE}
-record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forwarder forwarder) implements AutoCloseable {
+/// @param forwarder makes the run's one forwarder
+record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Function<RowMapper, Forwarder> forwarder)
+        implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Outlet.class);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
@@ -69,13 +73,16 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Forward
                 return new Outlet(
                         Delivery.EXACTLY_ONCE,
                         producer,
-                        new TransactionForwarder(producer, positions::record, topics, quarantine, listener, patience));
+                        mapper -> new TransactionForwarder(
+                                producer, positions::record, mapper, topics, quarantine, listener, patience));
             }
         }
         AgreedPosition.leaveCluster(file);
         var producer = new KafkaProducer<byte[], byte[]>(producerSettings(source, client));
         return new Outlet(
-                Delivery.AT_LEAST_ONCE, producer, new BatchForwarder(producer, topics, quarantine, listener, patience));
+                Delivery.AT_LEAST_ONCE,
+                producer,
+                mapper -> new BatchForwarder(producer, mapper, topics, quarantine, listener, patience));
     }
 
     /// A producer whose transactions can begin; empty where the cluster has none, or keeps this user from them.

@@ -35,6 +35,23 @@ record Prerequisites(Source source, Connection connection) {
                             + " it needs that table, publish = 'insert' and publish_via_partition_root = true")
                     .formatted(publication, table));
         }
+        if (exists(
+                "SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid WHERE pubname = ?"
+                        + " AND coalesce(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL"
+                        + " AND prrelid IN (SELECT c.oid" + TABLE + ")",
+                publication,
+                table)) {
+            return Optional.of(
+                    "publication %s leaves out rows or columns of table %s; remove its row filter and column list"
+                            .formatted(publication, table));
+        }
+        if (exists(
+                "SELECT 1 FROM pg_inherits JOIN pg_class part ON part.oid = inhrelid WHERE part.relpersistence <> 'p'"
+                        + " AND inhparent IN (SELECT c.oid" + TABLE + ")",
+                table)) {
+            return Optional.of(
+                    "a partition of table %s is unlogged; run ALTER TABLE … SET LOGGED on it".formatted(table));
+        }
         if (hasSlot) {
             return Optional.empty();
         }
@@ -45,6 +62,10 @@ record Prerequisites(Source source, Connection connection) {
         if (!exists("SELECT 1" + TABLE + " AND has_table_privilege(c.oid, 'SELECT')", table)) {
             return Optional.of("role %s may not read table %s; run GRANT SELECT ON %s TO %s"
                     .formatted(source.user(), table, table, source.user()));
+        }
+        if (exists("SELECT 1" + TABLE + " AND row_security_active(c.oid)", table)) {
+            return Optional.of("row-level security may hide rows of table %s from role %s; run ALTER ROLE %s BYPASSRLS"
+                    .formatted(table, source.user(), source.user()));
         }
         return Optional.empty();
     }

@@ -23,7 +23,7 @@ import org.springframework.util.unit.DataSize;
 /// @param heartbeatInterval how often an idle source confirms its position, so that PostgreSQL can drop
 /// its log; twelve times as long while there is little to drop
 /// @param lagInterval     how often the slot is asked how far behind it is
-/// @param engineMemory    rows of one source that may wait in memory, in bytes
+/// @param engineMemory    rows of one source that may wait in memory, in bytes; less if the heap is too small for that
 /// @param producer        settings handed to every producer and admin client as they are; they win over
 ///                        those of `highwater.kafka.*`, which all processes share
 /// @param host            PostgreSQL's host, for the sources that name none
@@ -72,6 +72,15 @@ public record RelaySettings(
             @Nullable String slot,
             @DefaultValue("outbox") String publication,
             @DefaultValue("public.outbox_event") String table) {}
+
+    /// Bytes of rows that may wait in the queue of one source: `engineMemory`, or less if all sources together could
+    /// otherwise fill more than half of the heap. A source holds that much up to six times: fetched by a snapshot,
+    /// queued, in flight as text (two bytes for a character at worst), as records, and in the producer.
+    long queueBytes(long heapBytes) {
+        return Math.min(
+                engineMemory.toBytes(),
+                heapBytes / 2 / 6 / Math.max(1, enabledSources().size()));
+    }
 
     /// The sources to read, in the order of their names.
     public List<Source> enabledSources() {

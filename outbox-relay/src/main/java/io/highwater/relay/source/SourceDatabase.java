@@ -27,9 +27,9 @@ public final class SourceDatabase {
     ///
     /// @param missing what has to be created first; empty if an engine can be started
     /// @param slot    the state of the source's replication slot
-    record Finding(Optional<String> missing, Slot slot) {
-        private static Finding notYet(String missing) {
-            return new Finding(Optional.of(missing), Slot.UNKNOWN);
+    record Finding(Optional<Obstacle> missing, Slot slot) {
+        private static Finding notYet(Link link, String missing) {
+            return new Finding(Optional.of(new Obstacle(link, missing)), Slot.UNKNOWN);
         }
     }
 
@@ -46,7 +46,7 @@ public final class SourceDatabase {
 
     /// What keeps the relay from reading this source, in one sentence; empty if nothing does.
     public Optional<String> obstacle() {
-        return probe().missing();
+        return probe().missing().map(Obstacle::what);
     }
 
     /// Checks whether an engine could work here.
@@ -58,15 +58,17 @@ public final class SourceDatabase {
                 slot = slot(connection);
             }
             if (slot == Slot.ACTIVE) {
-                return Finding.notYet("another relay reads from slot %s".formatted(source.slot()));
+                return Finding.notYet(Link.STANDBY, "another relay reads from slot %s".formatted(source.slot()));
             }
             // A lost slot is dropped next, which needs the same privilege and reports its own failure.
             var missing = new Prerequisites(source, connection)
                     .firstMissing(slot == Slot.PRESENT)
                     .or(slot == Slot.LOST ? Optional::empty : this::replicationRefusal);
-            return missing.isPresent() ? Finding.notYet(missing.get()) : new Finding(Optional.empty(), slot);
+            return missing.isPresent()
+                    ? Finding.notYet(Link.OUTBOX, missing.get())
+                    : new Finding(Optional.empty(), slot);
         } catch (SQLException failed) {
-            return Finding.notYet(explain(failed));
+            return Finding.notYet(Link.DATABASE, explain(failed));
         }
     }
 
@@ -83,7 +85,8 @@ public final class SourceDatabase {
         }
     }
 
-    private String explain(SQLException failed) {
+    /// A failure of any call, in one sentence.
+    String explain(SQLException failed) {
         return switch (String.valueOf(failed.getSQLState())) {
             // PostgreSQL does not tell a client which of the two it is.
             case INVALID_PASSWORD ->
@@ -137,7 +140,7 @@ public final class SourceDatabase {
         }
     }
 
-    /// Package-private for {@link LogWatch}, which keeps its connection.
+    /// For {@link LogWatch} and {@link OutboxCatalog}, which keep their connections.
     Connection connect() throws SQLException {
         return connect(new Properties());
     }

@@ -1,5 +1,6 @@
 package io.highwater.relay.source;
 
+import io.highwater.relay.continuity.Start;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.Refusal;
 import io.micrometer.core.instrument.Counter;
@@ -22,11 +23,14 @@ final class SourceProgress implements ForwardingListener {
     private final Clock clock;
     private final MeterRegistry meters;
     private final Counter sentRows;
+    private final Counter slotHeals;
+    private final Counter heals;
     private final Timer delivery;
     private final AtomicLong quarantinedRows = new AtomicLong();
     private volatile @Nullable Instant oldestPending;
     private volatile @Nullable Instant lastSentAt;
-    private volatile @Nullable String waiting;
+    private volatile @Nullable Obstacle waiting;
+    private volatile @Nullable Instant completeUpTo;
 
     SourceProgress(Source source, Clock clock, MeterRegistry meters) {
         this.source = source;
@@ -34,6 +38,14 @@ final class SourceProgress implements ForwardingListener {
         this.meters = meters;
         this.sentRows = Counter.builder("highwater.relay.sent")
                 .description("Outbox rows that the broker has acknowledged, repeats included")
+                .tag("source", source.name())
+                .register(meters);
+        this.slotHeals = Counter.builder("highwater.relay.slot.heals")
+                .description("Lost replication slots that were answered by reading the table")
+                .tag("source", source.name())
+                .register(meters);
+        this.heals = Counter.builder("highwater.relay.heals")
+                .description("Possible gaps in the stream, of any cause, that were answered by reading the table")
                 .tag("source", source.name())
                 .register(meters);
         this.delivery = Timer.builder("highwater.relay.delivery")
@@ -73,13 +85,22 @@ final class SourceProgress implements ForwardingListener {
 
     @Override
     public void waits(String reason) {
+        waits(new Obstacle(Link.BROKER, reason));
+    }
+
+    @Override
+    public void waitsForTopic(String topic) {
+        waits(new Obstacle(Link.TOPIC, "topic %s does not exist".formatted(topic)));
+    }
+
+    private void waits(Obstacle obstacle) {
         if (waiting == null) {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
-                    .addKeyValue("error", reason)
+                    .addKeyValue("error", obstacle.what())
                     .log("delivery is blocked");
         }
-        waiting = reason;
+        waiting = obstacle;
     }
 
     @Override
@@ -96,6 +117,32 @@ final class SourceProgress implements ForwardingListener {
         waiting = null;
     }
 
+    /// A heal begins.
+    void heals(Start.Gap gap) {
+        heals.increment();
+        if (gap == Start.Gap.SLOT_GONE) {
+            slotHeals.increment();
+        }
+        LOG.atWarn()
+                .addKeyValue("source", source.name())
+                .addKeyValue("slot", source.slot())
+                .log("{}; the rows that may be missing are read from the table", gap.text());
+    }
+
+    long heals() {
+        return (long) heals.count();
+    }
+
+    /// Every row that was committed before `time` is in the log.
+    void completeUpTo(Instant time) {
+        completeUpTo = time;
+    }
+
+    @Nullable
+    Instant completeUpTo() {
+        return completeUpTo;
+    }
+
     long sent() {
         return (long) sentRows.count();
     }
@@ -110,7 +157,7 @@ final class SourceProgress implements ForwardingListener {
     }
 
     @Nullable
-    String waiting() {
+    Obstacle waiting() {
         return waiting;
     }
 

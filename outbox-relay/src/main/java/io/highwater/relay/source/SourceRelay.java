@@ -3,7 +3,6 @@ package io.highwater.relay.source;
 import io.highwater.relay.source.Supervisor.Effect;
 import io.highwater.relay.source.Supervisor.Event;
 import io.highwater.relay.source.Supervisor.State;
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
@@ -11,10 +10,14 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,16 @@ final class SourceRelay {
     /// The outbox drops its old days only when the slot has confirmed what came after them.
     private static final int MOST_SKIPPED_HEARTBEATS = 12;
 
+    private static final Obstacle UNCHECKED =
+            new Obstacle(Link.ENGINE, "the database and the broker are being checked");
+    private static final Obstacle CONNECTING = new Obstacle(Link.ENGINE, "the engine connects to the database");
+    private static final Obstacle RESTARTING = new Obstacle(Link.ENGINE, "the engine is being restarted");
+    private static final Obstacle PAUSED =
+            new Obstacle(Link.SOURCE, "the source is paused until an operator resumes it");
+
+    /// How PostgreSQL before version 18 fails at a change that was written while the publication did not exist.
+    private static final Pattern NO_PUBLICATION = Pattern.compile("publication \".*\" does not exist");
+
     private final Source source;
     private final RelaySettings settings;
     private final Clock clock;
@@ -38,7 +51,6 @@ final class SourceRelay {
     private final LogWatch walWatch;
     private final SourceProgress progress;
     private final PositionFile position;
-    private final Counter heals;
     private final ScheduledExecutorService loop;
     private final Supervisor supervisor = new Supervisor();
     private @Nullable EngineRun run;
@@ -46,6 +58,13 @@ final class SourceRelay {
     private int skippedHeartbeats;
 
     private volatile State state = supervisor.state();
+
+    /// Why the last attempt to stream has not succeeded. It outlasts the states that the next attempt goes through.
+    private volatile Obstacle lastObstacle = UNCHECKED;
+
+    /// What the periodic look at the database has found; an engine that waits for the database tells nothing.
+    private volatile @Nullable Obstacle inDatabase;
+
     private volatile @Nullable Delivery delivery;
     private volatile int restarts;
     private volatile @Nullable Long lagBytes;
@@ -62,14 +81,16 @@ final class SourceRelay {
         this.position = new PositionFile(EngineProperties.positionFile(source, settings));
         this.loop = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("relay-" + source.name()).factory());
-        this.heals = Counter.builder("highwater.relay.slot.heals")
-                .description("Lost replication slots that were answered by reading the retained rows again")
-                .tag("source", source.name())
-                .register(meters);
         gauge(meters, "highwater.relay.lag.bytes", "Write-ahead log that is not confirmed yet", () -> lagBytes);
         gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", progress::lagSeconds);
         gauge(meters, "highwater.relay.restarts", "Engines that failed and were restarted", () -> restarts);
         gauge(meters, "highwater.relay.streaming", "1 while rows flow", () -> status().isStreaming() ? 1 : 0);
+        for (var link : Link.values()) {
+            Gauge.builder("highwater.relay.waiting", () -> status().link() == link ? 1 : 0)
+                    .description("1 for the link at which the rows are held up")
+                    .tags("source", source.name(), "link", link.name().toLowerCase(Locale.ROOT))
+                    .register(meters);
+        }
     }
 
     private void gauge(
@@ -94,7 +115,7 @@ final class SourceRelay {
     void begin() {
         tell(new Event.Begin());
         var interval = settings.lagInterval().toMillis();
-        var _ = loop.scheduleWithFixedDelay(this::measureLag, interval, interval, TimeUnit.MILLISECONDS);
+        var _ = loop.scheduleWithFixedDelay(this::lookAtDatabase, interval, interval, TimeUnit.MILLISECONDS);
         var beat = settings.heartbeatInterval().toMillis();
         var _ = loop.scheduleWithFixedDelay(this::advanceIdleSlot, beat, beat, TimeUnit.MILLISECONDS);
     }
@@ -130,15 +151,21 @@ final class SourceRelay {
     }
 
     SourceStatus status() {
+        var now = state;
+        var obstacle = obstacle(now);
+        var what = obstacle == null ? null : obstacle.what();
         return new SourceStatus(
-                name(state),
-                detail(state),
+                name(now),
+                now instanceof State.Streaming ? null : what,
                 source.jdbcUrl(),
                 source.slot(),
                 delivery,
                 lagBytes,
                 progress.lagSeconds(),
-                progress.waiting(),
+                now instanceof State.Streaming ? what : null,
+                obstacle == null ? null : obstacle.link(),
+                progress.completeUpTo(),
+                progress.heals(),
                 lastError,
                 lastErrorAt,
                 progress.lastSentAt(),
@@ -159,11 +186,16 @@ final class SourceRelay {
         };
     }
 
-    private static @Nullable String detail(State state) {
-        return switch (state) {
-            case State.Missing(int _, String what) -> what;
-            case State.BackingOff(int _, String error) -> error;
-            case State.Halted _, State.Probing _, State.Starting _, State.Streaming _, State.Halting _ -> null;
+    private @Nullable Obstacle obstacle(State now) {
+        var seen = inDatabase;
+        var last = lastObstacle;
+        return switch (now) {
+            case State.Halted _ -> PAUSED;
+            case State.Halting(int _, var next) -> next == Supervisor.Next.STAY_HALTED ? PAUSED : RESTARTING;
+            case State.Streaming _ -> seen == null ? progress.waiting() : seen;
+            // A slot that is still being created, perhaps for an engine that gave up, counts as another relay's.
+            case State.Probing _, State.Missing _, State.Starting _, State.BackingOff _ ->
+                seen != null && (last.link() == Link.ENGINE || last.link() == Link.STANDBY) ? seen : last;
         };
     }
 
@@ -181,7 +213,7 @@ final class SourceRelay {
             var effects = supervisor.on(event, clock.millis());
             restarts = supervisor.restarts();
             state = supervisor.state();
-            logTransition(before, state);
+            noteTransition(before, state);
             effects.forEach(this::perform);
         } catch (RuntimeException fault) {
             LOG.atError().addKeyValue("source", source.name()).setCause(fault).log("the source's event loop failed");
@@ -203,12 +235,12 @@ final class SourceRelay {
     private void probe() {
         var finding = database.probe();
         if (finding.missing().isPresent()) {
-            take(new Event.Missing(finding.missing().get()));
+            waitFor(finding.missing().get());
             return;
         }
         var problem = Outlet.problem(settings);
         if (problem.isPresent()) {
-            take(new Event.Missing(problem.get()));
+            waitFor(new Obstacle(Link.BROKER, problem.get()));
             return;
         }
         if (finding.slot() == SourceDatabase.Slot.LOST && !dropLostSlot()) {
@@ -216,14 +248,13 @@ final class SourceRelay {
         }
         if (finding.slot() == SourceDatabase.Slot.PRESENT) {
             keepSlotOnStandbys();
-        } else if (AgreedPosition.isKnown(position)) {
-            heals.increment();
-            LOG.atWarn()
-                    .addKeyValue("source", source.name())
-                    .addKeyValue("slot", source.slot())
-                    .log("the replication slot is gone; every retained row is sent again");
         }
         take(new Event.Ready());
+    }
+
+    private void waitFor(Obstacle obstacle) {
+        lastObstacle = obstacle;
+        take(new Event.Missing(obstacle.what()));
     }
 
     private void keepSlotOnStandbys() {
@@ -266,29 +297,51 @@ final class SourceRelay {
             warn(error, "nothing is sent until a retry succeeds");
             lastMissing = error;
         }
-        take(new Event.Missing(error));
+        waitFor(new Obstacle(Link.ENGINE, error));
     }
 
     private void start(int engine) {
         progress.engineEnded();
         final EngineRun started;
         try {
-            var outlet = Outlet.open(source, settings, progress);
-            delivery = outlet.delivery();
-            started = new EngineRun(source, settings, outlet, () -> tell(new Event.Polling(engine)));
-        } catch (SQLException | RuntimeException failed) {
-            take(new Event.Ended(engine, failed.toString()));
+            started = open(engine);
+        } catch (SQLException | GapGuard.UnpreparedException | RuntimeException failed) {
+            var obstacle = switch (failed) {
+                case SQLException refusal -> new Obstacle(Link.DATABASE, SourceDatabase.firstLine(refusal));
+                case GapGuard.UnpreparedException missing -> new Obstacle(Link.OUTBOX, missing.what());
+                case KafkaException _ -> new Obstacle(Link.BROKER, String.valueOf(failed.getMessage()));
+                default -> new Obstacle(Link.ENGINE, failed.toString());
+            };
+            lastObstacle = obstacle;
+            take(new Event.Ended(engine, obstacle.what()));
             return;
         }
+        lastObstacle = CONNECTING;
+        inDatabase = null;
         run = started;
         Thread.ofPlatform().name("engine-" + source.name()).daemon().start(() -> {
             var reason = "ended by an error";
             try {
                 reason = started.run();
             } finally {
+                lastObstacle = new Obstacle(Link.ENGINE, reason);
                 tell(new Event.Ended(engine, reason));
             }
         });
+    }
+
+    /// The outlet comes first: it fences an earlier relay, and fetches the position that this one has left.
+    private EngineRun open(int engine) throws SQLException, GapGuard.UnpreparedException {
+        var outlet = Outlet.open(source, settings, progress);
+        delivery = outlet.delivery();
+        try {
+            var canDrain = !NO_PUBLICATION.matcher(lastObstacle.what()).find();
+            var guard = GapGuard.open(source, settings, progress, AgreedPosition.of(source, position), canDrain);
+            return new EngineRun(source, settings, outlet, guard, () -> tell(new Event.Polling(engine)));
+        } catch (SQLException | GapGuard.UnpreparedException | RuntimeException failed) {
+            outlet.close();
+            throw failed;
+        }
     }
 
     private void stop() {
@@ -298,7 +351,7 @@ final class SourceRelay {
         }
     }
 
-    private void logTransition(State before, State after) {
+    private void noteTransition(State before, State after) {
         if (before.equals(after)) {
             return;
         }
@@ -313,7 +366,10 @@ final class SourceRelay {
                 lastMissing = null;
                 log("engine starting");
             }
-            case State.Streaming _ -> log("streaming");
+            case State.Streaming _ -> {
+                inDatabase = null;
+                log("streaming");
+            }
             case State.BackingOff(int _, String error) -> {
                 progress.engineEnded();
                 warn(error, "engine failed; restarting it");
@@ -323,7 +379,12 @@ final class SourceRelay {
                 progress.engineEnded();
                 log("halted");
             }
-            case State.Probing _, State.Halting _ -> {}
+            case State.Probing _ -> {
+                if (before instanceof State.Halted || before instanceof State.Halting) {
+                    lastObstacle = UNCHECKED;
+                }
+            }
+            case State.Halting _ -> {}
         }
     }
 
@@ -343,11 +404,18 @@ final class SourceRelay {
                 .log(message);
     }
 
-    private void measureLag() {
+    private void lookAtDatabase() {
         try {
             var lag = walWatch.lagBytes();
             lagBytes = lag.isPresent() ? lag.getAsLong() : null;
+            var blocker = state instanceof State.Streaming ? Optional.<String>empty() : walWatch.blocker();
+            if (inDatabase == null) {
+                blocker.ifPresent(what -> log("waiting: " + what));
+            }
+            inDatabase = blocker.map(what -> new Obstacle(Link.DATABASE, what)).orElse(null);
         } catch (SQLException failed) {
+            // The first failure may be only that of a connection which the database has closed meanwhile.
+            inDatabase = lagBytes == null ? new Obstacle(Link.DATABASE, database.explain(failed)) : null;
             lagBytes = null;
             debug(failed, "the slot's lag is unknown");
         }

@@ -84,6 +84,7 @@ class BatchForwarderIT {
     private BatchForwarder forwarder(KafkaProducer<byte[], byte[]> producer) {
         return new BatchForwarder(
                 producer,
+                new RowMapper(_ -> false),
                 topic -> exists(topic) ? Topics.Presence.PRESENT : Topics.Presence.ABSENT,
                 new QuarantineRecords("outbox_quarantine", "orders"),
                 heard,

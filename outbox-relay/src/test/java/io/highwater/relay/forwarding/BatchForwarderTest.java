@@ -101,6 +101,7 @@ class BatchForwarderTest {
         var left = new ArrayDeque<>(List.of(presences));
         return new BatchForwarder(
                 wire,
+                new RowMapper(_ -> false),
                 topic -> topic.equals("outbox_quarantine")
                         ? Topics.Presence.PRESENT
                         : left.size() > 1 ? left.poll() : left.element(),

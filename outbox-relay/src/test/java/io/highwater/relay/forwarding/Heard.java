@@ -42,6 +42,11 @@ final class Heard implements ForwardingListener {
     }
 
     @Override
+    public void waitsForTopic(String topic) {
+        waits(topic);
+    }
+
+    @Override
     public void resumes() {
         if (waiting) {
             events.add("goes on");

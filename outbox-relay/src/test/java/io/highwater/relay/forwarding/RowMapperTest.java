@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RowMapperTest {
-    private final RowMapper mapper = new RowMapper();
+    private final RowMapper mapper = new RowMapper(_ -> false);
 
     @Test
     void aRowBecomesACloudEventInBinaryMode() {

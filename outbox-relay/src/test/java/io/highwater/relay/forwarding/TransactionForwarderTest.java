@@ -99,6 +99,7 @@ class TransactionForwarderTest {
         return new TransactionForwarder(
                 wire,
                 _ -> new ProducerRecord<>("positions", "position".getBytes(UTF_8), new byte[0]),
+                new RowMapper(_ -> false),
                 _ -> presence,
                 new QuarantineRecords("outbox_quarantine", "orders"),
                 heard,

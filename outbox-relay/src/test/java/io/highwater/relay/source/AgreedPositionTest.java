@@ -80,7 +80,7 @@ class AgreedPositionTest {
         settle("here", here);
 
         assertThat(here.position).isEmpty();
-        assertThat(AgreedPosition.isKnown(file)).isFalse();
+        assertThat(file.read().orElseThrow()).doesNotContainKey(KEY);
     }
 
     private void settle(String clusterId, Cluster cluster) throws ExecutionException, InterruptedException {

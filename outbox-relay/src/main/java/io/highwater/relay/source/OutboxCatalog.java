@@ -1,0 +1,106 @@
+package io.highwater.relay.source;
+
+import io.highwater.relay.continuity.Checkpoint;
+import io.highwater.relay.continuity.Look;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// What PostgreSQL's catalog says about the stream of one engine run. It keeps its connection.
+///
+/// Thread-safety: none. Every call blocks for a few seconds at most, and takes no lock on the table.
+final class OutboxCatalog implements AutoCloseable {
+    /// `xmin` changes with every update of a catalog row. The table's row type stands for its name: unlike its row in
+    /// `pg_class`, a grant or a new partition leaves it alone. `pg_depend` has the schemas of a publication.
+    private static final String LOOK = """
+        SELECT md5(concat_ws('/',
+                (SELECT concat_ws(':', p.oid, p.xmin,
+                    (SELECT r.oid || '.' || r.xmin FROM pg_publication_rel r WHERE prpubid = p.oid AND prrelid = t.oid),
+                    (SELECT array_agg(objid ORDER BY objid) FROM pg_depend WHERE refobjid = p.oid
+                        AND refclassid = 'pg_publication'::regclass AND classid <> 'pg_publication_rel'::regclass))
+                    FROM pg_publication p WHERE pubname = ?::name),
+                (SELECT y.oid || '.' || y.xmin FROM pg_class c JOIN pg_type y ON y.oid = reltype WHERE c.oid = t.oid),
+                (SELECT array_agg(c.oid ORDER BY c.oid) FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid
+                    WHERE inhparent = t.oid AND relpersistence <> 'p'))),
+            txid_snapshot_xmin(txid_current_snapshot()),
+            CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END - '0/0',
+            now()
+        FROM (SELECT ?::bigint::oid AS oid) t\
+        """;
+
+    private static final String IDENTITY = """
+        SELECT c.oid::bigint,
+            (SELECT system_identifier FROM pg_control_system()) || '/'
+                || CASE WHEN pg_is_in_recovery() THEN '' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END,
+            txid_snapshot_xmax(txid_current_snapshot())
+        FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+        WHERE lower(n.nspname || '.' || c.relname) = lower(?)\
+        """;
+
+    private final Source source;
+    private final Connection connection;
+
+    /// @param connection is closed with this
+    OutboxCatalog(Source source, Connection connection) {
+        this.source = source;
+        this.connection = connection;
+    }
+
+    /// The table and the server as they are now.
+    record Identity(long table, String timeline, long nextXid) {
+        Checkpoint under(Look look) {
+            return new Checkpoint(look.publication(), table, timeline, OptionalLong.of(nextXid));
+        }
+    }
+
+    /// Empty if there is no such table.
+    Optional<Identity> identity() throws SQLException {
+        try (var statement = connection.prepareStatement(IDENTITY)) {
+            statement.setString(1, source.table());
+            try (var row = statement.executeQuery()) {
+                return row.next()
+                        ? Optional.of(new Identity(row.getLong(1), row.getString(2), row.getLong(3)))
+                        : Optional.empty();
+            }
+        }
+    }
+
+    /// @param table its OID
+    Look look(long table) throws SQLException {
+        try (var statement = connection.prepareStatement(LOOK)) {
+            statement.setString(1, source.publication());
+            statement.setLong(2, table);
+            try (var row = statement.executeQuery()) {
+                row.next();
+                var at = row.getObject(4, OffsetDateTime.class).toInstant();
+                return new Look(row.getString(1), row.getLong(2), row.getLong(3), at);
+            }
+        }
+    }
+
+    /// How far the slot has been read; empty if there is none.
+    OptionalLong confirmedLsn() throws SQLException {
+        var lsn = SourceDatabase.text(
+                connection,
+                "SELECT (SELECT confirmed_flush_lsn - '0/0' FROM pg_replication_slots WHERE slot_name = '%s')"
+                        .formatted(source.slot()));
+        return lsn.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(lsn));
+    }
+
+    /// @param resumes false if the table will be read
+    Optional<String> firstMissing(boolean resumes) throws SQLException {
+        return new Prerequisites(source, connection).firstMissing(resumes);
+    }
+
+    /// Gives the engine something to read, also if no row comes.
+    void heartbeat() throws SQLException {
+        SourceDatabase.text(connection, LogWatch.HEARTBEAT);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

@@ -1,0 +1,86 @@
+package io.highwater.relay.continuity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/// What is too rare for a real database; `GapIT` has the rest.
+class StartTest {
+    private static final OptionalLong SLOT = OptionalLong.of(100);
+    private static final OptionalLong NO_SLOT = OptionalLong.empty();
+    private static final Checkpoint BEFORE = new Checkpoint("p", 7, "server/1", OptionalLong.of(500));
+    private static final Checkpoint NOW = BEFORE.sentBelow(OptionalLong.of(900));
+
+    @Test
+    void aPositionOfAnOlderRelayIsResumed() {
+        var start = Start.decide(Optional.of(new Position(Map.of("lsn", 100))), NOW, SLOT, true);
+
+        assertThat(start).isEqualTo(new Start.Resume(NOW.sentBelow(OptionalLong.empty())));
+    }
+
+    @Test
+    void aFailoverThatKeepsTheSlotIsNoGap() {
+        var promoted = new Checkpoint("p", 7, "server/2", OptionalLong.of(900));
+
+        assertThat(Start.decide(stored(BEFORE, Map.of()), promoted, SLOT, true)).isInstanceOf(Start.Resume.class);
+    }
+
+    @Test
+    void allRowsAreInDoubtWhereTransactionIdsCannotBeCompared() {
+        var promoted = new Checkpoint("p", 7, "server/2", OptionalLong.of(900));
+        var restored = BEFORE.sentBelow(OptionalLong.of(400));
+        var wrapped = BEFORE.sentBelow(OptionalLong.of(1L << 32));
+
+        for (var now : new Checkpoint[] {promoted, restored, wrapped}) {
+            var start = Start.decide(stored(BEFORE, Map.of()), now, NO_SLOT, true);
+            assertThat(start.checkpoint().sentBelowXid()).hasValue(0);
+        }
+    }
+
+    @Test
+    void anInterruptedHealBeginsAgainAtTheSameRows() {
+        var start = Start.decide(stored(BEFORE, Map.of("snapshot", "INITIAL")), NOW, SLOT, true);
+
+        assertThat(start).isEqualTo(new Start.Heal(BEFORE, Start.Gap.SNAPSHOT_INTERRUPTED));
+    }
+
+    @Test
+    void anInterruptedResnapshotStillSendsEveryRow() {
+        var everything = BEFORE.sentBelow(OptionalLong.empty());
+
+        var start = Start.decide(stored(everything, Map.of("snapshot", "INITIAL")), NOW, SLOT, true);
+
+        assertThat(start).isEqualTo(new Start.Snapshot(everything));
+    }
+
+    @Test
+    void aSlotThatCannotBeDrainedIsGivenUp() {
+        var replaced = new Checkpoint("q", 8, "server/1", OptionalLong.of(900));
+
+        assertThat(Start.decide(stored(BEFORE, Map.of()), replaced, SLOT, false))
+                .isInstanceOf(Start.Heal.class);
+    }
+
+    @Test
+    void aLookProvesNothingBeforeTheStreamHasPassedIt() {
+        var proof = new Proof(new Start.Resume(BEFORE), new Look("p", 800, 200, Instant.EPOCH));
+
+        assertThat(proof.at(new Position(Map.of("lsn", 199)))).isEqualTo(BEFORE);
+        assertThat(proof.at(new Position(Map.of("lsn", 300, "snapshot", "INITIAL"))))
+                .isEqualTo(BEFORE);
+        assertThat(proof.completeUpTo()).isEmpty();
+        assertThat(proof.at(new Position(Map.of("lsn", 200))).sentBelowXid()).hasValue(800);
+    }
+
+    private static Optional<Position> stored(Checkpoint checkpoint, Map<String, Object> more) {
+        var fields = new HashMap<>(checkpoint.fields());
+        fields.put("lsn", 100L);
+        fields.putAll(more);
+        return Optional.of(new Position(fields));
+    }
+}
