@@ -182,3 +182,147 @@ tests:
               summary: The certificate of CN=broker on broker-1 expires within 14 days
               look: docs/broker/operations.md, A broker is down
       - {alertname: BrokerCertificateExpires, eval_time: 12m, exp_alerts: []}
+
+  - name: each source is held up at another link, which fires its own rule and no other; one has a standby
+    interval: 15s
+    input_series:
+      - series: 'highwater_relay_streaming{source="orders"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="orders", link="source"}'
+        values: 1x12
+      - series: 'highwater_relay_streaming{source="inventory"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="inventory", link="database"}'
+        values: 1x12
+      - series: 'highwater_relay_streaming{source="payments"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="payments", link="outbox"}'
+        values: 1x12
+      - series: 'highwater_relay_streaming{source="sagas"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="sagas", link="topic"}'
+        values: 1x12
+      - series: 'highwater_relay_streaming{source="notifications"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="notifications", link="broker"}'
+        values: 1x12
+      - series: 'highwater_relay_streaming{source="returns"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="returns", link="engine"}'
+        values: 1x12
+      - series: 'highwater_relay_waiting{source="returns", link="database"}'
+        values: 0x12
+      - series: 'highwater_relay_lag_seconds{source="sagas"}'
+        values: 0+15x12
+      - series: 'highwater_relay_streaming{source="loyalty", instance="a"}'
+        values: 1x12
+      - series: 'highwater_relay_lag_seconds{source="loyalty", instance="a"}'
+        values: 0x12
+      - series: 'highwater_relay_streaming{source="loyalty", instance="b"}'
+        values: 0x12
+      - series: 'highwater_relay_waiting{source="loyalty", instance="b", link="standby"}'
+        values: 1x12
+    alert_rule_test:
+      - alertname: RelaySourcePaused
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: orders}
+            exp_annotations:
+              summary: an operator has paused the relay's source orders
+              look: docs/operations.md, The relay waits
+      - alertname: RelayWaitsForDatabase
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: inventory}
+            exp_annotations:
+              summary: the relay waits for the database of inventory
+              look: docs/operations.md, The relay waits
+      - alertname: RelayOutboxBroken
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: payments}
+            exp_annotations:
+              summary: the outbox of payments lacks its table, its publication or a privilege
+              look: docs/operations.md, The relay waits
+      - alertname: RelayWaitsForTopic
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: sagas}
+            exp_annotations:
+              summary: the rows of sagas wait for a topic that does not exist
+              look: docs/operations.md, The relay waits
+      - alertname: RelayWaitsForBroker
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: notifications}
+            exp_annotations:
+              summary: the rows of notifications wait for the broker
+              look: docs/operations.md, The relay waits
+      - alertname: RelayStopped
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, source: returns}
+            exp_annotations:
+              summary: no rows flow from the outbox of returns
+              look: docs/operations.md, The relay waits
+      - {alertname: RelayBehind, eval_time: 2m, exp_alerts: []}
+
+  - name: a heal at the start of the relay
+    interval: 15s
+    input_series:
+      - series: 'highwater_relay_heals_total{source="orders"}'
+        values: 1x300
+      - series: 'highwater_relay_heals_total{source="sagas"}'
+        values: 0x300
+    alert_rule_test:
+      - alertname: RelayHealed
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, source: orders}
+            exp_annotations:
+              summary: the stream of orders may have had a gap, which the relay fills from the table
+              look: docs/operations.md, The stream had a gap
+      - {alertname: RelayHealed, eval_time: 70m, exp_alerts: []}
+
+  - name: quarantined rows alert until they are settled, and are counted once by two relays
+    interval: 15s
+    input_series:
+      - series: 'highwater_relay_quarantine_open{instance="a"}'
+        values: 3x8 0x8
+      - series: 'highwater_relay_quarantine_open{instance="b"}'
+        values: 3x8 0x8
+    alert_rule_test:
+      - alertname: RowsPutAside
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 3 outbox rows could not be published and wait for an operator
+              look: docs/operations.md, Rows are in the quarantine
+      - {alertname: RowsPutAside, eval_time: 3m, exp_alerts: []}
+
+  - name: a deleted topic, and a listener that has stopped
+    interval: 15s
+    input_series:
+      - series: 'highwater_topics_recreated_total{service="order-service", topic="orders_events"}'
+        values: _x8 1x300
+      - series: 'highwater_consumer_stopped{service="payment-service"}'
+        values: 0x8 1x20
+    alert_rule_test:
+      - {alertname: TopicRecreated, eval_time: 1m, exp_alerts: []}
+      - alertname: TopicRecreated
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, topic: orders_events}
+            exp_annotations:
+              summary: topic orders_events was deleted; its owner has created it again, empty
+              look: docs/operations.md, A topic was deleted
+      - {alertname: TopicRecreated, eval_time: 70m, exp_alerts: []}
+      - {alertname: ConsumerStopped, eval_time: 2m, exp_alerts: []}
+      - alertname: ConsumerStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: payment-service}
+            exp_annotations:
+              summary: a listener of payment-service has stopped or cannot start
+              look: its /actuator/health, components.listeners

@@ -80,21 +80,73 @@ groups:
 
   - name: messages
     rules:
+      - alert: RelaySourcePaused
+        expr: max by (source) (highwater_relay_waiting{link="source"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "an operator has paused the relay's source {{ $labels.source }}"
+          look: "docs/operations.md, The relay waits"
+
+      - alert: RelayWaitsForDatabase
+        expr: max by (source) (highwater_relay_waiting{link="database"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the relay waits for the database of {{ $labels.source }}"
+          look: "docs/operations.md, The relay waits"
+
+      - alert: RelayOutboxBroken
+        expr: max by (source) (highwater_relay_waiting{link="outbox"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the outbox of {{ $labels.source }} lacks its table, its publication or a privilege"
+          look: "docs/operations.md, The relay waits"
+
+      # Sooner than the others: after one minute the rows go to the quarantine.
+      - alert: RelayWaitsForTopic
+        expr: max by (source) (highwater_relay_waiting{link="topic"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "the rows of {{ $labels.source }} wait for a topic that does not exist"
+          look: "docs/operations.md, The relay waits"
+
+      - alert: RelayWaitsForBroker
+        expr: max by (source) (highwater_relay_waiting{link="broker"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the rows of {{ $labels.source }} wait for the broker"
+          look: "docs/operations.md, The relay waits"
+
+      # What the rules above do not name. A standby beside a relay that streams is no alert.
       - alert: RelayStopped
-        expr: highwater_relay_streaming == 0
+        expr: >-
+          max by (source) (highwater_relay_streaming) == 0
+          unless on (source) highwater_relay_waiting{link!~"engine|standby"} == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "no rows flow from the outbox of {{ $labels.source }}"
-          look: "GET /actuator/relay of the outbox-relay"
+          look: "docs/operations.md, The relay waits"
+
+      # A heal at the start of the relay comes before the first scrape, which increase() does not see.
+      - alert: RelayHealed
+        expr: increase(highwater_relay_heals_total[1h]) > 0 or (highwater_relay_heals_total > 0 unless highwater_relay_heals_total offset 1h)
+        labels: {severity: warning}
+        annotations:
+          summary: "the stream of {{ $labels.source }} may have had a gap, which the relay fills from the table"
+          look: "docs/operations.md, The stream had a gap"
 
       - alert: RelayBehind
-        expr: highwater_relay_lag_seconds > 30
+        expr: highwater_relay_lag_seconds > 30 unless ignoring (link) highwater_relay_waiting == 1
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: "events of {{ $labels.source }} reach the broker {{ $value | humanizeDuration }} late"
-          look: "GET /actuator/relay of the outbox-relay; is the broker slow or down?"
+          look: "GET /actuator/relay of the outbox-relay; is the broker slow?"
 
       - alert: WriteAheadLogPilesUp
         expr: highwater_relay_lag_bytes > 512 * 1024 * 1024
@@ -102,14 +154,33 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "PostgreSQL keeps {{ $value | humanize1024 }}B of its log for the relay of {{ $labels.source }}"
-          look: "the relay; a replication slot without a reader fills the disk"
+          look: "the relay; at max_slot_wal_keep_size PostgreSQL gives the slot up"
 
+      # Every relay counts the rows of all relays.
       - alert: RowsPutAside
-        expr: sum by (source) (highwater_relay_quarantined_total) > 0
+        expr: max(highwater_relay_quarantine_open > 0)
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} outbox rows of {{ $labels.source }} could not be published"
-          look: "GET /actuator/relay of the outbox-relay"
+          summary: "{{ $value }} outbox rows could not be published and wait for an operator"
+          look: "docs/operations.md, Rows are in the quarantine"
+
+      # The counter of a topic starts at 1, which increase() does not see.
+      - alert: TopicRecreated
+        expr: >-
+          sum by (topic) (increase(highwater_topics_recreated_total[1h])) > 0
+          or sum by (topic) (highwater_topics_recreated_total unless highwater_topics_recreated_total offset 1h) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "topic {{ $labels.topic }} was deleted; its owner has created it again, empty"
+          look: "docs/operations.md, A topic was deleted"
+
+      - alert: ConsumerStopped
+        expr: max by (service) (highwater_consumer_stopped) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "a listener of {{ $labels.service }} has stopped or cannot start"
+          look: "its /actuator/health, components.listeners"
 
       # Measured by the consumers, so it works with any broker.
       - alert: ConsumerBehind
