@@ -61,6 +61,9 @@ public final class JdbcOutboxAutoConfiguration {
         declared.forEach(migrates ? schemas::migrate : schemas::validate);
         var table = new OutboxTable(dataSource);
         table.requireOwn();
+        if (migrates) {
+            table.restorePublication();
+        }
         Optional.of(outbox.relayRole())
                 .filter(role -> !role.isBlank())
                 .ifPresent(migrates ? table::grantTo : table::checkAccessOf);

@@ -33,6 +33,14 @@ public final class OutboxTable {
             'GRANT SELECT, INSERT, UPDATE ON relay_heartbeat TO %1$I', :role::text, current_schema())\
         """;
 
+    private static final String IS_PUBLISHED = """
+        SELECT EXISTS (SELECT FROM pg_publication WHERE pubname = 'outbox')
+            OR EXISTS (SELECT FROM pg_publication_tables WHERE schemaname = current_schema() AND tablename = 'outbox_event')\
+        """;
+
+    private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"
+            + " WITH (publish = 'insert', publish_via_partition_root = true)";
+
     private final JdbcTemplate statements;
     private final JdbcClient jdbc;
     private final TransactionOperations transactions;
@@ -53,6 +61,26 @@ public final class OutboxTable {
                             .formatted(SCHEMA.scripts().getFirst()),
                     e);
         }
+    }
+
+    /// Creates the publication again if it was dropped, and no other one has the table. A failure is logged.
+    public void restorePublication() {
+        if (isPublished()) {
+            return;
+        }
+        try {
+            transactions.executeWithoutResult(_ -> statements.execute(PUBLISH));
+            LOG.warn("The publication outbox was missing and is created again. The relay sends the rows that it"
+                    + " missed.");
+        } catch (DataAccessException _) { // not the owner, or another instance was faster
+            if (!isPublished()) {
+                LOG.warn("No relay can read the outbox until its owner runs: {}", PUBLISH);
+            }
+        }
+    }
+
+    private boolean isPublished() {
+        return jdbc.sql(IS_PUBLISHED).query(Boolean.class).single();
     }
 
     /// Lets the relay's role read the outbox. Failing that, it logs what to do: messages are stored all the same.

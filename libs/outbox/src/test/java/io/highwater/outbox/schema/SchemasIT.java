@@ -93,6 +93,19 @@ class SchemasIT {
     }
 
     @Test
+    void aDroppedPublicationIsBackAfterTheNextStart() {
+        with(database).run(this::assertAppends);
+        jdbc.sql("DROP PUBLICATION outbox").update();
+
+        with(database).run(this::assertAppends);
+
+        assertThat(jdbc.sql("SELECT tablename FROM pg_publication_tables WHERE pubname = 'outbox'")
+                        .query(String.class)
+                        .list())
+                .containsExactly("outbox_event");
+    }
+
+    @Test
     void aMissingTableIsOneSentence() {
         assertRefused(
                 with(database).withPropertyValues("highwater.schema.mode=validate"),
