@@ -716,6 +716,7 @@
                 <kill.rounds>100</kill.rounds>
                 <chaos.seconds>600</chaos.seconds>
                 <folders.all>true</folders.all>
+                <gaps.all>true</gaps.all>
               </systemPropertyVariables>
             </configuration>
           </plugin>

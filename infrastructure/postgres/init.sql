@@ -1,8 +1,6 @@
 -- Run once as superuser on an empty server. Creates a database and an owner for each service, and the relay's role.
 -- Each password is the name of its role. A secured platform replaces them: see docs/security.md.
 CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay';
--- So that the relay can tell the age of a transaction that holds it up.
-GRANT pg_read_all_stats TO relay;
 
 CREATE ROLE orders LOGIN PASSWORD 'orders';
 CREATE DATABASE orders OWNER orders;

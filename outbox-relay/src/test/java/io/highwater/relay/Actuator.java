@@ -7,12 +7,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
 import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The routes below `/actuator` of a running relay.
-record Actuator(ApplicationContext relay) {
+record Actuator(ApplicationContext relay, Map<String, String> headers) {
+    Actuator(ApplicationContext relay) {
+        this(relay, Map.of());
+    }
+
     JsonNode get(String path) throws IOException, InterruptedException {
         return JsonMapper.shared().readTree(fetch(path).body());
     }
@@ -27,7 +32,9 @@ record Actuator(ApplicationContext relay) {
 
     private HttpRequest.Builder request(String path) {
         var port = relay.getEnvironment().getProperty("local.server.port");
-        return HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator%s".formatted(port, path)));
+        var request = HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator%s".formatted(port, path)));
+        headers.forEach(request::header);
+        return request;
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -3,7 +3,6 @@ package io.highwater.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.Delivery;
-import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.kafka.ApacheKafka;
@@ -33,8 +32,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.SpringApplication;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /// Apache Kafka has transactions: a consumer of committed records sees every row once, whatever happens to the relay.
 /// This one also refuses settings of topics as managed clusters do.
@@ -48,7 +45,7 @@ class ExactlyOnceIT {
 
     private final String topic = "orders_events_" + UUID.randomUUID();
     private final Path position = directory.resolve("relay/orders.position");
-    private ConfigurableApplicationContext relay;
+    private BareRelay relay;
 
     @BeforeAll
     static void startInfrastructure() throws Exception {
@@ -166,19 +163,8 @@ class ExactlyOnceIT {
     }
 
     private void launch(String bootstrapServers, Delivery delivery) {
-        relay = SpringApplication.run(
-                OutboxRelayApplication.class,
-                "--server.port=0",
-                "--highwater.relay.delivery=" + delivery,
-                "--highwater.relay.bootstrap-servers=" + bootstrapServers,
-                "--highwater.relay.data-directory=" + position.getParent(),
-                "--highwater.relay.host=" + database.host(),
-                "--highwater.relay.port=" + database.port(),
-                "--highwater.relay.sources.orders.database=postgres",
-                "--highwater.relay.sources.inventory.enabled=false",
-                "--highwater.relay.sources.payments.enabled=false",
-                "--highwater.relay.sources.sagas.enabled=false",
-                "--highwater.relay.sources.notifications.enabled=false");
+        relay = BareRelay.start(
+                database, bootstrapServers, position.getParent(), Map.of("relay.delivery", delivery.name()));
     }
 
     private void awaitStreaming() {
@@ -190,7 +176,7 @@ class ExactlyOnceIT {
     }
 
     private SourceStatus status() {
-        return relay.getBean(Relays.class).status("orders").orElseThrow();
+        return relay.status();
     }
 
     private void insert(int from, int to) throws SQLException {

@@ -3,11 +3,9 @@ package io.highwater.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.Link;
-import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.testing.TestBroker;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,15 +26,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /// Whatever takes rows out of the stream: each row arrives once and in its order, and until then the status says why
-/// it does not. Every test begins with five rows that were sent.
+/// it does not. Every test begins with five rows that were sent. `-Plong` adds further ways to lose a row.
 class GapIT {
     private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"
             + " WITH (publish = 'insert', publish_via_partition_root = true)";
@@ -45,8 +41,7 @@ class GapIT {
     private static Path directory;
 
     private static OutboxDatabase database;
-    private static SimpleMeterRegistry meters;
-    private static Relays relays;
+    private static BareRelay relay;
 
     private final String topic = "gaps_" + UUID.randomUUID();
     private int rows;
@@ -60,7 +55,7 @@ class GapIT {
 
     @AfterAll
     static void stop() {
-        relays.stop();
+        relay.close();
         database.close();
     }
 
@@ -71,6 +66,12 @@ class GapIT {
         assertAllArriveOnce();
     }
 
+    @Test
+    void rowsThatWereWrittenWithoutAPublicationArrive() throws SQLException {
+        aBrokenOutboxIsNamedUntilItIsMended("DROP PUBLICATION outbox", "publication outbox does not exist", "SELECT");
+    }
+
+    @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         ALTER PUBLICATION outbox DROP TABLE outbox_event | ALTER PUBLICATION outbox ADD TABLE outbox_event
@@ -83,9 +84,9 @@ class GapIT {
         assertAllArriveOnce();
     }
 
+    @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        DROP PUBLICATION outbox | publication outbox does not exist | SELECT
         ALTER PUBLICATION outbox SET TABLE outbox_event WHERE (topic = '') | row filter | SELECT
         ALTER TABLE outbox_event_default SET UNLOGGED | unlogged | ALTER TABLE outbox_event_default SET LOGGED
         """)
@@ -102,11 +103,11 @@ class GapIT {
 
     @Test
     void anotherRelayWithoutThePositionFileHealsWhatHappenedWhileNoneRan() throws SQLException, IOException {
-        relays.stop();
+        relay.close();
         insertFive();
         database.execute("DROP PUBLICATION outbox; %s; %s".formatted(fiveRows(), PUBLISH));
         insertFive();
-        Files.delete(directory.resolve("gaps.position"));
+        Files.delete(directory.resolve("orders.position"));
 
         startRelay();
 
@@ -114,18 +115,23 @@ class GapIT {
         assertThat(status().heals()).isOne();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "SELECT pg_drop_replication_slot('outbox_gaps')",
-                "SELECT pg_replication_slot_advance('outbox_gaps', pg_current_wal_lsn())"
-            })
-    void rowsThatTheSlotHasLostComeFromTheTableOnceTheRelayMayReadIt(String loss) throws SQLException {
+    @Test
+    void rowsOfADroppedSlotComeFromTheTableOnceTheRelayMayReadIt() throws SQLException {
+        assertHealsAfter("SELECT pg_drop_replication_slot('outbox_orders')");
+    }
+
+    @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
+    @Test
+    void rowsThatTheSlotHasSkippedComeFromTheTableOnceTheRelayMayReadIt() throws SQLException {
+        assertHealsAfter("SELECT pg_replication_slot_advance('outbox_orders', pg_current_wal_lsn())");
+    }
+
+    private void assertHealsAfter(String loss) throws SQLException {
         pause();
         insertFive();
         database.execute(loss);
         database.execute("REVOKE SELECT ON outbox_event FROM relay");
-        relays.act("gaps", Relays.Action.RESUME);
+        relay.act(Relays.Action.RESUME);
         awaitWaitingFor(Link.OUTBOX, "GRANT SELECT");
 
         database.execute("GRANT SELECT ON outbox_event TO relay");
@@ -133,6 +139,7 @@ class GapIT {
         assertAllArriveOnce();
     }
 
+    @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
     @Test
     void theLastRowsOfAReplacedTableComeFromTheSlot() throws SQLException {
         pause();
@@ -142,7 +149,7 @@ class GapIT {
         insertFive();
         database.execute("ALTER PUBLICATION outbox ADD TABLE outbox_event");
 
-        relays.act("gaps", Relays.Action.RESUME);
+        relay.act(Relays.Action.RESUME);
 
         assertAllArriveOnce();
     }
@@ -197,6 +204,7 @@ class GapIT {
     }
 
     /// 108 MB are read from the table, and as much is streamed, by a relay with a smaller heap.
+    @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
     @Test
     void theWidestRowsNeedNoLargeHeap() throws Exception {
         pause();
@@ -219,7 +227,7 @@ class GapIT {
                         "--highwater.relay.producer.compression.type=lz4",
                         "--highwater.relay.bootstrap-servers=" + TestBroker.bootstrapServers(),
                         "--highwater.relay.data-directory=" + directory.resolve("small"),
-                        "--highwater.relay.sources.wide.url=" + url())
+                        "--highwater.relay.sources.wide.url=" + database.url())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -231,8 +239,8 @@ class GapIT {
         } finally {
             small.destroyForcibly().waitFor();
             database.execute("TRUNCATE outbox_event");
-            database.execute("SELECT pg_replication_slot_advance('outbox_gaps', pg_current_wal_lsn())");
-            relays.act("gaps", Relays.Action.RESUME);
+            database.execute("SELECT pg_replication_slot_advance('outbox_orders', pg_current_wal_lsn())");
+            relay.act(Relays.Action.RESUME);
         }
     }
 
@@ -246,25 +254,12 @@ class GapIT {
     }
 
     private static void startRelay() {
-        var values = Map.of(
-                "relay.bootstrap-servers", TestBroker.bootstrapServers(),
-                "relay.data-directory", directory.toString(),
-                "relay.heartbeat-interval", "100ms",
-                "relay.lag-interval", "100ms",
-                "relay.sources.gaps.url", url());
-        meters = new SimpleMeterRegistry();
-        relays = new Relays(
-                new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("relay", RelaySettings.class),
-                meters);
-        relays.start();
-    }
-
-    private static String url() {
-        return "jdbc:postgresql://%s:%s/postgres".formatted(database.host(), database.port());
+        var often = Map.of("relay.heartbeat-interval", "100ms", "relay.lag-interval", "100ms");
+        relay = BareRelay.start(database, TestBroker.bootstrapServers(), directory, often);
     }
 
     private static void pause() {
-        relays.act("gaps", Relays.Action.PAUSE);
+        relay.act(Relays.Action.PAUSE);
         await().until(() -> status().state().equals("HALTED")
                 && database.count("SELECT count(*) FROM pg_replication_slots WHERE active") == 0);
     }
@@ -275,7 +270,7 @@ class GapIT {
             assertThat(status.link()).isEqualTo(link);
             assertThat(status.detail() == null ? status.waiting() : status.detail())
                     .contains(text);
-            assertThat(meters.get("highwater.relay.waiting").gauges())
+            assertThat(relay.meters().get("highwater.relay.waiting").gauges())
                     .filteredOn(gauge -> gauge.value() == 1)
                     .singleElement()
                     .satisfies(gauge -> assertThat(gauge.getId().getTag("link")).isEqualToIgnoringCase(link.name()));
@@ -317,7 +312,7 @@ class GapIT {
     }
 
     private static SourceStatus status() {
-        return relays.status("gaps").orElseThrow();
+        return relay.status();
     }
 
     private static ConditionFactory await() {

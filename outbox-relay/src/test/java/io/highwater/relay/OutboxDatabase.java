@@ -55,6 +55,10 @@ final class OutboxDatabase implements AutoCloseable {
         return postgres.port();
     }
 
+    String url() {
+        return "jdbc:postgresql://%s:%s/postgres".formatted(host(), port());
+    }
+
     void publish() throws SQLException {
         execute("CREATE PUBLICATION outbox FOR TABLE outbox_event"
                 + " WITH (publish = 'insert', publish_via_partition_root = true)");

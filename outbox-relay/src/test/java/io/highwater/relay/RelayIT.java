@@ -3,11 +3,12 @@ package io.highwater.relay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.server.Broker;
+import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.relay.source.Delivery;
 import io.highwater.relay.source.Link;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
-import io.highwater.testing.TestBroker;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -40,33 +41,48 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/// The relay between a real PostgreSQL and a real broker, with one of them, or itself, going away.
+/// The relay between a real PostgreSQL and a real broker, with one of them, or itself, going away. The broker
+/// creates no topic by itself.
 class RelayIT {
+    private static final ConfigResource QUARANTINE = new ConfigResource(ConfigResource.Type.TOPIC, "outbox_quarantine");
+
     @TempDir
     private static Path directory;
 
     private static OutboxDatabase database;
+    private static Broker broker;
+    private static Admin admin;
+    private static Issuer issuer;
     private static ConfigurableApplicationContext relay;
 
     private final String topic = "orders_events_" + UUID.randomUUID();
     private TopicReader reader;
 
     @BeforeAll
-    static void startInfrastructure() throws SQLException {
+    static void startInfrastructure() throws Exception {
+        issuer = Issuer.of("erik", directory);
         database = OutboxDatabase.start();
         database.publish();
+        broker = Broker.start(BrokerConfig.of(Map.of(
+                "listeners", "PLAINTEXT://localhost:0",
+                "log.dirs", directory.resolve("broker").toString(),
+                "auto.create.topics.enable", "false",
+                "highwater.http.port", "-1")));
+        admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 
     @AfterAll
     static void stopInfrastructure() {
         stopRelay();
+        admin.close();
+        broker.close();
         database.close();
     }
 
     @BeforeEach
     void createTopic() throws ExecutionException, InterruptedException {
         createTopic(topic);
-        reader = new TopicReader(TestBroker.bootstrapServers(), topic);
+        reader = new TopicReader(broker.bootstrapServers(), topic);
     }
 
     @AfterEach
@@ -183,7 +199,7 @@ class RelayIT {
         database.insert(topic, "alice", "{\"n\":0}");
 
         reader.readUntil(payloads(0, 1));
-        try (var quarantine = new TopicReader(TestBroker.bootstrapServers(), "outbox_quarantine")) {
+        try (var quarantine = new TopicReader(broker.bootstrapServers(), "outbox_quarantine")) {
             var records = quarantine.readUntil(List.of(
                     "{\"bad topic\":\"" + marker + "\"}",
                     "{\"empty key\":\"" + marker + "\"}",
@@ -222,50 +238,37 @@ class RelayIT {
                         .post(second, redrive.replace("redrive", "discard"))
                         .statusCode())
                 .isEqualTo(200);
+        assertThat(retentionOfTheQuarantine()).isEqualTo("-1");
         stopRelay();
+        letTheQuarantineExpire();
         startRelay();
 
         assertThat(quarantined(late)).isEmpty();
+        await().until(RelayIT::retentionOfTheQuarantine, "-1"::equals);
         assertThat(actuator().post(first, redrive).statusCode()).isEqualTo(409);
         assertThat(actuator().post("/quarantine/none", redrive).statusCode()).isEqualTo(404);
-        try (var redriven = new TopicReader(TestBroker.bootstrapServers(), late);
-                var decisions = new TopicReader(TestBroker.bootstrapServers(), "outbox_quarantine_decisions")) {
+        try (var redriven = new TopicReader(broker.bootstrapServers(), late);
+                var decisions = new TopicReader(broker.bootstrapServers(), "outbox_quarantine_decisions")) {
             assertThat(redriven.readUntil(List.of(wide)))
                     .singleElement()
                     .satisfies(record -> assertThat(first)
                             .endsWith(TopicReader.headers(record).get("ce_id")));
             await().untilAsserted(() -> {
                 decisions.poll();
-                assertThat(decisions.payloads()).hasSize(2).allMatch(json -> json.contains("\"operator\":\"olga\""));
+                assertThat(decisions.payloads()).hasSize(2).allMatch(json -> json.contains("\"operator\":\"erik\""));
             });
         }
     }
 
-    @Test
-    void theQuarantineIsKeptForGoodAlsoIfItWasCreatedWithoutThat() throws Exception {
-        stopRelay();
-        var quarantine = new ConfigResource(ConfigResource.Type.TOPIC, "outbox_quarantine");
-        try (var admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()))) {
-            if (admin.listTopics().names().get().contains(quarantine.name())) {
-                var reset = new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE);
-                admin.incrementalAlterConfigs(Map.of(quarantine, List.of(reset)))
-                        .all()
-                        .get();
-            } else {
-                createTopic(quarantine.name());
-            }
+    /// As a relay has left it that did not set the retention.
+    private static void letTheQuarantineExpire() throws ExecutionException, InterruptedException {
+        var reset = new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE);
+        admin.incrementalAlterConfigs(Map.of(QUARANTINE, List.of(reset))).all().get();
+    }
 
-            startRelay();
-
-            await().until(
-                            () -> admin.describeConfigs(List.of(quarantine))
-                                    .all()
-                                    .get()
-                                    .get(quarantine)
-                                    .get("retention.ms")
-                                    .value(),
-                            "-1"::equals);
-        }
+    private static String retentionOfTheQuarantine() throws ExecutionException, InterruptedException {
+        var settings = admin.describeConfigs(List.of(QUARANTINE)).values().get(QUARANTINE);
+        return settings.get().get("retention.ms").value();
     }
 
     private List<JsonNode> quarantined(String ofTopic) throws IOException, InterruptedException {
@@ -278,7 +281,7 @@ class RelayIT {
     }
 
     private static Actuator actuator() {
-        return new Actuator(relay);
+        return new Actuator(relay, Map.of("Authorization", "Bearer " + issuer.token()));
     }
 
     @Test
@@ -433,7 +436,8 @@ class RelayIT {
         relay = SpringApplication.run(
                 OutboxRelayApplication.class,
                 "--server.port=0",
-                "--highwater.relay.bootstrap-servers=" + TestBroker.bootstrapServers(),
+                issuer.setting(),
+                "--highwater.relay.bootstrap-servers=" + broker.bootstrapServers(),
                 "--highwater.relay.data-directory=" + directory.resolve("relay"),
                 "--highwater.relay.host=" + database.host(),
                 "--highwater.relay.port=" + database.port(),
@@ -474,10 +478,8 @@ class RelayIT {
     }
 
     private static void createTopic(String name) throws ExecutionException, InterruptedException {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()))) {
-            admin.createTopics(List.of(new NewTopic(name, Optional.of(1), Optional.empty())))
-                    .all()
-                    .get();
-        }
+        admin.createTopics(List.of(new NewTopic(name, Optional.of(1), Optional.empty())))
+                .all()
+                .get();
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -25,6 +26,9 @@ final class TopicReader implements AutoCloseable {
                 bootstrapServers,
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                 "read_committed",
+                // Closing waits for the last fetch.
+                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                50,
                 ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
                 ByteArrayDeserializer.class,
                 ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
@@ -38,7 +42,7 @@ final class TopicReader implements AutoCloseable {
     List<ConsumerRecord<byte[], byte[]>> readUntil(List<String> payloads) {
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             poll();
-            return payloads().containsAll(payloads);
+            return Set.copyOf(payloads()).containsAll(payloads);
         });
         return records;
     }

@@ -169,17 +169,25 @@ public final class BatchForwarder implements Forwarder {
 
     private void putAside(Refusal refusal) throws InterruptedException {
         RowLog.refused(refusal);
+        quarantine(refusal, quarantine.record(refusal));
+        listener.quarantined(refusal.reason());
+    }
+
+    private void quarantine(Refusal refusal, ProducerRecord<byte[], byte[]> record) throws InterruptedException {
         try {
-            var record = quarantine.record(refusal);
             await(record.topic(), enqueue(record));
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
             if (!(cause instanceof MissingTopic) && Refusal.reasonOf(cause).isEmpty()) {
                 throw notAboutTheRow(refusal.columns(), cause);
             }
-            RowLog.left(refusal, cause.toString());
+            var excerpt = quarantine.excerpt(refusal, record);
+            if (excerpt.isPresent()) {
+                quarantine(refusal, excerpt.get());
+            } else {
+                RowLog.left(refusal, cause.toString());
+            }
         }
-        listener.quarantined(refusal.reason());
     }
 
     /// Marks a record whose topic was missing.

@@ -27,6 +27,9 @@ public final class QuarantineRecords {
     /// was too large is not too large once more.
     private static final int MAX_PAYLOAD_BYTES = 900_000;
 
+    /// With the headers, this fits into any topic that takes 16 KiB.
+    private static final int EXCERPT_BYTES = 1024;
+
     private static final int MAX_HEADER_BYTES = 1024;
 
     private final String topic;
@@ -40,8 +43,18 @@ public final class QuarantineRecords {
 
     /// The record that tells of `refusal`, keyed by the row's id.
     public ProducerRecord<byte[], byte[]> record(Refusal refusal) {
+        return record(refusal, MAX_PAYLOAD_BYTES);
+    }
+
+    /// What takes the place of a record that the quarantine has refused: the same with only the start of the payload.
+    /// Empty if that is no smaller.
+    Optional<ProducerRecord<byte[], byte[]>> excerpt(Refusal refusal, ProducerRecord<byte[], byte[]> refused) {
+        return refused.value().length > EXCERPT_BYTES ? Optional.of(record(refusal, EXCERPT_BYTES)) : Optional.empty();
+    }
+
+    private ProducerRecord<byte[], byte[]> record(Refusal refusal, int maxPayloadBytes) {
         var payload = refusal.columns().getOrDefault("payload", "").getBytes(UTF_8);
-        var kept = cut(payload, MAX_PAYLOAD_BYTES);
+        var kept = cut(payload, maxPayloadBytes);
         var key = cut(refusal.columns().getOrDefault("id", source).getBytes(UTF_8), MAX_HEADER_BYTES);
         var record = new ProducerRecord<>(topic, key, kept);
         add(record, REASON, refusal.reason().name());

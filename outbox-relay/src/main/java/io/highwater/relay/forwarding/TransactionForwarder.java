@@ -206,7 +206,11 @@ public final class TransactionForwarder implements Forwarder {
         return switch (parcel) {
             case Parcel.Row(var event, var row, var _) ->
                 refuse(event, row, Refusal.reasonOf(cause).orElseThrow(), Objects.toString(cause.getMessage(), ""));
-            case Parcel.Refused(var event, var refusal, var _) -> leave(event, refusal, cause.toString());
+            case Parcel.Refused(var event, var refusal, var record) ->
+                quarantine
+                        .excerpt(refusal, record)
+                        .<Parcel>map(excerpt -> new Parcel.Refused(event, refusal, excerpt))
+                        .orElseGet(() -> leave(event, refusal, cause.toString()));
             case Parcel.Nothing(var _) ->
                 throw new ForwardingFailedException("the position itself is refused: " + cause, cause);
         };

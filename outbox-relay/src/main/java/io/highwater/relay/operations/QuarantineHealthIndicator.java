@@ -1,7 +1,6 @@
 package io.highwater.relay.operations;
 
 import io.highwater.relay.quarantine.Quarantine;
-import io.highwater.relay.quarantine.Quarantine.Count;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -18,16 +17,17 @@ public class QuarantineHealthIndicator implements HealthIndicator {
 
     @Override
     public Health health() {
-        return switch (quarantine.count()) {
-            case Count.Known(long rows)
-            when rows == 0 -> Health.up().withDetail("open", rows).build();
-            case Count.Known(long rows) ->
-                Health.status("WAITING")
-                        .withDetail("open", rows)
-                        .withDetail("waitingFor", "an operator to redrive or discard them: GET /actuator/quarantine")
-                        .build();
-            case Count.Unknown(String why) ->
-                Health.unknown().withDetail("reason", why).build();
-        };
+        var count = quarantine.count();
+        var problem = quarantine.problem();
+        if (count.isEmpty() || problem.isPresent()) {
+            return Health.unknown()
+                    .withDetail("reason", problem.orElse("It has not been read yet."))
+                    .build();
+        }
+        var health = count.getAsLong() == 0
+                ? Health.up()
+                : Health.status("WAITING")
+                        .withDetail("waitingFor", "an operator's decisions: GET /actuator/quarantine");
+        return health.withDetail("open", count.getAsLong()).build();
     }
 }

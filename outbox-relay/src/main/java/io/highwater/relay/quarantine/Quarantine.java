@@ -10,6 +10,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,15 +35,9 @@ public class Quarantine implements SmartLifecycle {
     private final ReentrantLock turn = new ReentrantLock(true);
 
     private @Nullable QuarantineTopics topics;
-    private volatile Count count = new Count.Unknown("it has not been read yet");
+    private volatile OptionalLong count = OptionalLong.empty();
+    private volatile @Nullable String unreadable;
     private volatile @Nullable Thread watcher;
-
-    /// How many rows are open.
-    public sealed interface Count {
-        record Known(long rows) implements Count {}
-
-        record Unknown(String why) implements Count {}
-    }
 
     /// The answer to a request. Each `why` is one sentence.
     public sealed interface Answer {
@@ -64,18 +60,28 @@ public class Quarantine implements SmartLifecycle {
         this.settings = settings;
         Gauge.builder(
                         "highwater.relay.quarantine.open",
-                        () -> count instanceof Count.Known(long rows) ? (double) rows : Double.NaN)
+                        () -> count.stream().asDoubleStream().findAny().orElse(Double.NaN))
                 .description("Quarantined rows of all relays that were neither redriven nor discarded")
                 .register(meters);
     }
 
-    /// As of the last look, which is at most `highwater.relay.lag-interval` ago. Does not block.
-    public Count count() {
+    /// The open rows at the last look that succeeded; empty before the first. There is a look every
+    /// `highwater.relay.lag-interval`. Does not block.
+    public OptionalLong count() {
         return count;
     }
 
-    /// The oldest open rows, as of now.
+    /// Why the last look has failed, in one sentence; empty if it has not. Does not block.
+    public Optional<String> problem() {
+        return Optional.ofNullable(unreadable);
+    }
+
+    /// The oldest open rows, as of now. After a failed look it answers at once, and leaves the next try to the watcher.
     public Answer list(int limit) {
+        return problem().<Answer>map(Answer.Unavailable::new).orElseGet(() -> look(limit));
+    }
+
+    private Answer look(int limit) {
         return inTurn((_, open) -> new Answer.Listing(open.count(), open.oldest(limit)));
     }
 
@@ -160,20 +166,28 @@ public class Quarantine implements SmartLifecycle {
     }
 
     private Answer answer(Request request) throws InterruptedException {
+        var isRead = false;
         try {
             if (topics == null) {
                 topics = new QuarantineTopics(settings);
             }
             var open = topics.openRows();
+            isRead = true;
+            unreadable = null;
             var answer = request.answer(topics, open);
-            count = new Count.Known(open.count());
+            count = OptionalLong.of(open.count());
             return answer;
         } catch (InterruptException stopped) {
             throw stopped;
         } catch (ExecutionException | KafkaException failed) {
             var why = Clients.complaint(settings, failed);
-            count = new Count.Unknown(why);
-            return new Answer.Unavailable("The quarantine cannot be used: " + why);
+            if (isRead) {
+                return new Answer.Unavailable("The decision may not have been carried out: " + why);
+            }
+            var problem =
+                    "Topics %1$s and %1$s_decisions cannot be read: %2$s".formatted(settings.quarantineTopic(), why);
+            unreadable = problem;
+            return new Answer.Unavailable(problem);
         }
     }
 
@@ -185,7 +199,7 @@ public class Quarantine implements SmartLifecycle {
     private void watch() {
         try {
             while (true) {
-                var _ = list(0);
+                var _ = look(0);
                 Thread.sleep(settings.lagInterval());
             }
         } catch (InterruptedException _) {

@@ -1,8 +1,8 @@
 package io.highwater.relay.source;
 
-import java.util.Optional;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

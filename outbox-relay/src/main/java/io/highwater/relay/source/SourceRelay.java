@@ -194,7 +194,8 @@ final class SourceRelay {
             case State.Halting(int _, var next) -> next == Supervisor.Next.STAY_HALTED ? PAUSED : RESTARTING;
             case State.Streaming _ -> seen == null ? progress.waiting() : seen;
             // A slot that is still being created, perhaps for an engine that gave up, counts as another relay's.
-            case State.Probing _, State.Missing _, State.Starting _, State.BackingOff _ ->
+            case State.Missing _ -> seen != null && last.link() == Link.STANDBY ? seen : last;
+            case State.Probing _, State.Starting _, State.BackingOff _ ->
                 seen != null && (last.link() == Link.ENGINE || last.link() == Link.STANDBY) ? seen : last;
         };
     }

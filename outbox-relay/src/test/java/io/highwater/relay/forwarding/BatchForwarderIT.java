@@ -15,8 +15,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -43,7 +45,7 @@ class BatchForwarderIT {
                 "auto.create.topics.enable", "false",
                 "highwater.http.port", "-1")));
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
-        create("outbox_quarantine", Map.of());
+        create("outbox_quarantine", Map.of("max.message.bytes", "100000"));
     }
 
     @AfterAll
@@ -71,7 +73,7 @@ class BatchForwarderIT {
     }
 
     @Test
-    void aRowAboveTheLimitOfItsTopicIsQuarantinedAndTheOthersGoOn() throws Exception {
+    void aRowAboveTheLimitOfAllTopicsIsQuarantinedAsAnExcerptAndTheOthersGoOn() throws Exception {
         create("limited", Map.of("max.message.bytes", "100000"));
         try (var producer = producer()) {
             forwarder(producer).handleBatch(rows("limited", "{}", "x".repeat(200_000), "{}"), confirmed);
@@ -79,6 +81,9 @@ class BatchForwarderIT {
 
         assertThat(heard.events()).containsExactly("pending", "sent", "quarantined TOO_LARGE", "sent", "settled");
         assertThat(confirmed.marks()).containsExactly("processed", "processed", "processed", "finished");
+        var quarantine = new TopicPartition("outbox_quarantine", 0);
+        var end = admin.listOffsets(Map.of(quarantine, OffsetSpec.latest())).partitionResult(quarantine);
+        assertThat(end.get().offset()).isOne();
     }
 
     private BatchForwarder forwarder(KafkaProducer<byte[], byte[]> producer) {

@@ -42,6 +42,28 @@ class RelaySettingsTest {
     }
 
     @Test
+    void aSnapshotFetchesNoMoreOfTheWidestRowsThanFitIntoTheMemoryOfItsSource() {
+        var settings =
+                bind(Map.of("highwater.relay.engine-memory", "2MB", "highwater.relay.sources.shop.database", "shop"));
+
+        var engine = EngineProperties.of(settings.enabledSources().getFirst(), settings, "SELECT");
+
+        assertThat(engine).containsEntry("snapshot.fetch.size", "2");
+    }
+
+    @Test
+    void theSourcesShareASmallHeap() {
+        var settings = bind(Map.of(
+                "highwater.relay.sources.shop.database",
+                "shop",
+                "highwater.relay.sources.returns.database",
+                "returns"));
+
+        assertThat(settings.queueBytes(96 << 20)).isEqualTo(4 << 20);
+        assertThat(settings.queueBytes(1 << 30)).isEqualTo(8 << 20);
+    }
+
+    @Test
     void aSourceMaySayEverything() {
         var sources = bind(Map.of(
                         "highwater.relay.sources.shop.host", "other",

@@ -1,0 +1,42 @@
+package io.highwater.relay;
+
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Relays;
+import io.highwater.relay.source.SourceStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/// A relay with the one source `orders`, without the application around it, which takes seconds to start.
+record BareRelay(Relays relays, MeterRegistry meters) implements AutoCloseable {
+    /// @param more settings, without the prefix `highwater.`
+    static BareRelay start(OutboxDatabase database, String bootstrapServers, Path directory, Map<String, String> more) {
+        var values = new HashMap<>(more);
+        values.put("relay.bootstrap-servers", bootstrapServers);
+        values.put("relay.data-directory", directory.toString());
+        values.put("relay.sources.orders.url", database.url());
+        var settings =
+                new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("relay", RelaySettings.class);
+        var meters = new SimpleMeterRegistry();
+        var relays = new Relays(settings, meters);
+        relays.start();
+        return new BareRelay(relays, meters);
+    }
+
+    SourceStatus status() {
+        return relays.status("orders").orElseThrow();
+    }
+
+    void act(Relays.Action action) {
+        relays.act("orders", action);
+    }
+
+    @Override
+    public void close() {
+        relays.stop();
+    }
+}
