@@ -48,6 +48,23 @@ tests:
             exp_annotations:
               summary: 30 partitions lack a replica
               look: docs/broker/operations.md, A broker is down
+      - {alertname: NoController, eval_time: 3m, exp_alerts: []}
+      - alertname: NoController
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, link: broker}
+            exp_annotations:
+              summary: "no majority of the brokers: topics and leaders cannot change"
+              look: docs/broker/operations.md, A broker is down
+
+  - name: too few replicas are in sync, though the brokers have a majority
+    interval: 15s
+    input_series:
+      - series: 'highwater_partitions_under_min_isr{service="broker-1"}'
+        values: 0x12 20x12
+      - series: 'highwater_controller_active{service="broker-1"}'
+        values: 1x24
+    alert_rule_test:
       - {alertname: PartitionsUnderMinIsr, eval_time: 3m15s, exp_alerts: []}
       - alertname: PartitionsUnderMinIsr
         eval_time: 4m
@@ -55,14 +72,6 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: 20 partitions acknowledge nothing, because too few replicas are in sync
-              look: docs/broker/operations.md, A broker is down
-      - {alertname: NoController, eval_time: 3m, exp_alerts: []}
-      - alertname: NoController
-        eval_time: 4m
-        exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations:
-              summary: "no majority of the brokers: topics and leaders cannot change"
               look: docs/broker/operations.md, A broker is down
 
   - name: one request in ten fails
@@ -226,42 +235,42 @@ tests:
       - alertname: RelaySourcePaused
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: orders}
+          - exp_labels: {severity: critical, link: relay, source: orders}
             exp_annotations:
               summary: an operator has paused the relay's source orders
               look: docs/operations.md, The relay waits
-      - alertname: RelayWaitsForDatabase
+      - alertname: DatabaseUnavailable
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: inventory}
+          - exp_labels: {severity: critical, link: database, source: inventory}
             exp_annotations:
-              summary: the relay waits for the database of inventory
+              summary: the database of inventory is down, refuses the relay, or makes it wait for a transaction
               look: docs/operations.md, The relay waits
       - alertname: RelayOutboxBroken
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: payments}
+          - exp_labels: {severity: critical, link: relay, source: payments}
             exp_annotations:
               summary: the outbox of payments lacks its table, its publication or a privilege
               look: docs/operations.md, The relay waits
       - alertname: RelayWaitsForTopic
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: sagas}
+          - exp_labels: {severity: critical, link: topic, source: sagas}
             exp_annotations:
               summary: the rows of sagas wait for a topic that does not exist
               look: docs/operations.md, The relay waits
       - alertname: RelayWaitsForBroker
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: notifications}
+          - exp_labels: {severity: critical, link: broker, source: notifications}
             exp_annotations:
               summary: the rows of notifications wait for the broker
               look: docs/operations.md, The relay waits
       - alertname: RelayStopped
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {severity: critical, source: returns}
+          - exp_labels: {severity: critical, link: relay, source: returns}
             exp_annotations:
               summary: no rows flow from the outbox of returns
               look: docs/operations.md, The relay waits
@@ -291,6 +300,8 @@ tests:
         values: 3x8 0x8
       - series: 'highwater_relay_quarantine_open{instance="b"}'
         values: 3x8 0x8
+      - series: 'highwater_relay_quarantined_total{instance="a", source="orders"}'
+        values: 3x16
     alert_rule_test:
       - alertname: RowsPutAside
         eval_time: 1m
@@ -300,6 +311,22 @@ tests:
               summary: 3 outbox rows could not be published and wait for an operator
               look: docs/operations.md, Rows are in the quarantine
       - {alertname: RowsPutAside, eval_time: 3m, exp_alerts: []}
+
+  - name: quarantined rows of a relay that may not read the quarantine
+    interval: 15s
+    input_series:
+      - series: 'highwater_relay_quarantine_open{instance="a"}'
+        values: NaN NaN NaN NaN NaN
+      - series: 'highwater_relay_quarantined_total{instance="a", source="orders"}'
+        values: 2x4
+    alert_rule_test:
+      - alertname: RowsPutAside
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 2 outbox rows could not be published and wait for an operator
+              look: docs/operations.md, Rows are in the quarantine
 
   - name: a deleted topic, and a listener that has stopped
     interval: 15s
@@ -313,7 +340,7 @@ tests:
       - alertname: TopicRecreated
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: critical, topic: orders_events}
+          - exp_labels: {severity: critical, link: topic, topic: orders_events}
             exp_annotations:
               summary: topic orders_events was deleted; its owner has created it again, empty
               look: docs/operations.md, A topic was deleted
@@ -322,7 +349,7 @@ tests:
       - alertname: ConsumerStopped
         eval_time: 3m
         exp_alerts:
-          - exp_labels: {severity: critical, service: payment-service}
+          - exp_labels: {severity: critical, link: consumer, service: payment-service}
             exp_annotations:
               summary: a listener of payment-service has stopped or cannot start
               look: its /actuator/health, components.listeners

@@ -1,11 +1,14 @@
 # Each alert has a summary of the problem, and in `look` where to look first.
+#
+# An alert with the label `link` names the link at which the flow stops: service, database, relay, topic, broker, consumer
+# or provider. What only follows from that stays silent meanwhile (`unless … ALERTS`), and has a longer `for` than its cause.
 groups:
   - name: processes
     rules:
       - alert: ServiceDown
         expr: up{job="services"} == 0
         for: 30s
-        labels: {severity: critical}
+        labels: {severity: critical, link: service}
         annotations:
           summary: "{{ $labels.service }} does not answer"
           look: "docker compose ps; docker compose logs {{ $labels.service }}"
@@ -13,12 +16,23 @@ groups:
       # A stopped container loses its name and disappears from the targets. So a broker that was up within the last hour
       # counts too.
       - alert: BrokerDown
-        expr: up{job="broker"} == 0 or (last_over_time(up{job="broker"}[1h]) unless up{job="broker"})
+        expr: >-
+          (up{job="broker"} == 0 or (last_over_time(up{job="broker"}[1h]) unless up{job="broker"}))
+          unless on () ALERTS{alertstate="firing", alertname="NoController"}
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.service }} does not answer; the others go on without it, but not without another one"
           look: "docker compose ps; docker compose logs {{ $labels.service }}"
+
+      # Measured by the relay, which asks every database every few seconds.
+      - alert: DatabaseUnavailable
+        expr: max by (source) (highwater_relay_waiting{link="database"}) == 1
+        for: 30s
+        labels: {severity: critical, link: database}
+        annotations:
+          summary: "the database of {{ $labels.source }} is down, refuses the relay, or makes it wait for a transaction"
+          look: "docs/operations.md, The relay waits"
 
       - alert: HeapNearlyFull
         expr: jvm_memory_usage_after_gc > 0.9
@@ -29,7 +43,7 @@ groups:
           look: "HIGHWATER_HEAP_… in .env"
 
       - alert: DatabasePoolExhausted
-        expr: hikaricp_connections_pending > 0
+        expr: hikaricp_connections_pending > 0 unless on () ALERTS{alertstate="firing", link="database"}
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -40,6 +54,7 @@ groups:
         expr: >-
           sum by (service) (rate(http_server_requests_seconds_count{status=~"5..", uri!~"/actuator.*"}[2m]))
           / sum by (service) (rate(http_server_requests_seconds_count{uri!~"/actuator.*"}[2m])) > 0.05
+          unless on () ALERTS{alertstate="firing", link="database"}
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -49,7 +64,9 @@ groups:
   - name: orders
     rules:
       - alert: OrdersStuck
-        expr: max(saga_oldest_age_seconds{state=~"RUNNING|COMPENSATING"}) > 120
+        expr: >-
+          max(saga_oldest_age_seconds{state=~"RUNNING|COMPENSATING"}) > 120
+          unless on () ALERTS{alertstate="firing", link=~"service|database|relay|broker|consumer"}
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -73,7 +90,7 @@ groups:
       - alert: ProviderCut
         expr: resilience4j_circuitbreaker_state{state="open"} == 1
         for: 1m
-        labels: {severity: warning}
+        labels: {severity: warning, link: provider}
         annotations:
           summary: "{{ $labels.name }} fails so often that its circuit is open; messages wait"
           look: "the provider; GET /notifications?status=RETRYING of the notification-service"
@@ -83,23 +100,15 @@ groups:
       - alert: RelaySourcePaused
         expr: max by (source) (highwater_relay_waiting{link="source"}) == 1
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: critical, link: relay}
         annotations:
           summary: "an operator has paused the relay's source {{ $labels.source }}"
-          look: "docs/operations.md, The relay waits"
-
-      - alert: RelayWaitsForDatabase
-        expr: max by (source) (highwater_relay_waiting{link="database"}) == 1
-        for: 1m
-        labels: {severity: critical}
-        annotations:
-          summary: "the relay waits for the database of {{ $labels.source }}"
           look: "docs/operations.md, The relay waits"
 
       - alert: RelayOutboxBroken
         expr: max by (source) (highwater_relay_waiting{link="outbox"}) == 1
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: critical, link: relay}
         annotations:
           summary: "the outbox of {{ $labels.source }} lacks its table, its publication or a privilege"
           look: "docs/operations.md, The relay waits"
@@ -108,15 +117,17 @@ groups:
       - alert: RelayWaitsForTopic
         expr: max by (source) (highwater_relay_waiting{link="topic"}) == 1
         for: 30s
-        labels: {severity: critical}
+        labels: {severity: critical, link: topic}
         annotations:
           summary: "the rows of {{ $labels.source }} wait for a topic that does not exist"
           look: "docs/operations.md, The relay waits"
 
       - alert: RelayWaitsForBroker
-        expr: max by (source) (highwater_relay_waiting{link="broker"}) == 1
+        expr: >-
+          max by (source) (highwater_relay_waiting{link="broker"}) == 1
+          unless on () ALERTS{alertstate="firing", alertname="NoController"}
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: critical, link: broker}
         annotations:
           summary: "the rows of {{ $labels.source }} wait for the broker"
           look: "docs/operations.md, The relay waits"
@@ -127,7 +138,7 @@ groups:
           max by (source) (highwater_relay_streaming) == 0
           unless on (source) highwater_relay_waiting{link!~"engine|standby"} == 1
         for: 1m
-        labels: {severity: critical}
+        labels: {severity: critical, link: relay}
         annotations:
           summary: "no rows flow from the outbox of {{ $labels.source }}"
           look: "docs/operations.md, The relay waits"
@@ -156,9 +167,9 @@ groups:
           summary: "PostgreSQL keeps {{ $value | humanize1024 }}B of its log for the relay of {{ $labels.source }}"
           look: "the relay; at max_slot_wal_keep_size PostgreSQL gives the slot up"
 
-      # Every relay counts the rows of all relays.
+      # Every relay counts the open rows of all relays. One that may not read the quarantine counts what it has put there.
       - alert: RowsPutAside
-        expr: max(highwater_relay_quarantine_open > 0)
+        expr: (max(highwater_relay_quarantine_open >= 0) or sum(highwater_relay_quarantined_total)) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} outbox rows could not be published and wait for an operator"
@@ -169,7 +180,7 @@ groups:
         expr: >-
           sum by (topic) (increase(highwater_topics_recreated_total[1h])) > 0
           or sum by (topic) (highwater_topics_recreated_total unless highwater_topics_recreated_total offset 1h) > 0
-        labels: {severity: critical}
+        labels: {severity: critical, link: topic}
         annotations:
           summary: "topic {{ $labels.topic }} was deleted; its owner has created it again, empty"
           look: "docs/operations.md, A topic was deleted"
@@ -177,14 +188,17 @@ groups:
       - alert: ConsumerStopped
         expr: max by (service) (highwater_consumer_stopped) > 0
         for: 30s
-        labels: {severity: critical}
+        labels: {severity: critical, link: consumer}
         annotations:
           summary: "a listener of {{ $labels.service }} has stopped or cannot start"
           look: "its /actuator/health, components.listeners"
 
       # Measured by the consumers, so it works with any broker.
       - alert: ConsumerBehind
-        expr: sum by (service, topic) (highwater_consumer_lag) > 1000
+        expr: >-
+          sum by (service, topic) (highwater_consumer_lag) > 1000
+          unless on (service) ALERTS{alertstate="firing", link="consumer"}
+          unless on () ALERTS{alertstate="firing", link=~"database|broker"}
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -192,7 +206,7 @@ groups:
           look: "docker compose logs {{ $labels.service }}"
 
       - alert: ConsumerPaused
-        expr: max by (service) (highwater_consumer_paused) == 1
+        expr: max by (service) (highwater_consumer_paused) == 1 unless on () ALERTS{alertstate="firing", link=~"database|broker"}
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -211,7 +225,7 @@ groups:
 
       # Measured by the leaders, so it works while the missing broker cannot answer.
       - alert: PartitionsUnderReplicated
-        expr: sum(highwater_partitions_under_replicated) > 0
+        expr: sum(highwater_partitions_under_replicated) > 0 unless on () ALERTS{alertstate="firing", alertname="NoController"}
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -219,16 +233,16 @@ groups:
           look: "docs/broker/operations.md, A broker is down"
 
       - alert: PartitionsUnderMinIsr
-        expr: sum(highwater_partitions_under_min_isr) > 0
-        for: 15s
+        expr: sum(highwater_partitions_under_min_isr) > 0 unless on () ALERTS{alertstate="firing", alertname="NoController"}
+        for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions acknowledge nothing, because too few replicas are in sync"
           look: "docs/broker/operations.md, A broker is down"
 
       - alert: PartitionsLeaderless
-        expr: max(highwater_partitions_leaderless) > 0
-        for: 15s
+        expr: max(highwater_partitions_leaderless) > 0 unless on () ALERTS{alertstate="firing", alertname="NoController"}
+        for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions can neither be read nor written"
@@ -236,8 +250,8 @@ groups:
 
       - alert: NoController
         expr: sum(highwater_controller_active) == 0
-        for: 30s
-        labels: {severity: critical}
+        for: 15s
+        labels: {severity: critical, link: broker}
         annotations:
           summary: "no majority of the brokers: topics and leaders cannot change"
           look: "docs/broker/operations.md, A broker is down"
