@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
+import org.apache.kafka.connect.json.JsonConverter;
 
 /// Where a source goes on, though its position is in two places: in a file beside the relay, and in the cluster, in the
 /// transactions of its rows. The file is written after the transaction, so after a crash it may lag. But it travels
@@ -24,8 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// | is not there | the cluster |
 final class AgreedPosition {
     private static final ByteBuffer CLUSTER = ByteBuffer.wrap("cluster".getBytes(UTF_8));
-
-    private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
 
     private AgreedPosition() {}
 
@@ -70,15 +67,23 @@ final class AgreedPosition {
     }
 
     /// The position that the engine of `source` will find in the file.
+    @SuppressWarnings("unchecked") // A position is a JSON object.
     static Optional<Position> of(Source source, PositionFile file) {
-        var key = JsonMapper.shared().valueToTree(List.of(source.slot(), Map.of("server", source.name())));
+        var key = List.of(source.slot(), Map.of("server", source.name()));
         return file.read().orElseGet(Map::of).entrySet().stream()
                 .filter(entry ->
                         !entry.getKey().equals(CLUSTER) && entry.getValue().hasRemaining())
-                .filter(entry ->
-                        JsonMapper.shared().readTree(entry.getKey().array()).equals(key))
-                .map(entry -> new Position(
-                        JsonMapper.shared().readValue(entry.getValue().array(), FIELDS)))
+                .filter(entry -> key.equals(parse(entry.getKey().array())))
+                .map(entry ->
+                        new Position((Map<String, ?>) parse(entry.getValue().array())))
                 .findAny();
+    }
+
+    /// As the engine reads it.
+    private static Object parse(byte[] json) {
+        try (var converter = new JsonConverter()) {
+            converter.configure(Map.of("schemas.enable", "false"), false);
+            return converter.toConnectData(PositionTopic.NAME, json).value();
+        }
     }
 }

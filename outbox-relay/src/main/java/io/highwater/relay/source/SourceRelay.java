@@ -216,7 +216,7 @@ final class SourceRelay {
             state = supervisor.state();
             noteTransition(before, state);
             effects.forEach(this::perform);
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException | LinkageError fault) {
             LOG.atError().addKeyValue("source", source.name()).setCause(fault).log("the source's event loop failed");
         }
     }
