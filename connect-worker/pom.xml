@@ -46,6 +46,17 @@
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
     </dependency>
+    <!-- For BrowserRules, which needs no Spring. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>rest-access</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>

@@ -64,6 +64,12 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         below("CONNECT_", environment)
                 .forEach((name, value) ->
                         worker.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), value));
+        worker.put(BrowserCheck.HOSTS, "connect-worker," + environment.getOrDefault("HIGHWATER_REST_HOSTS", ""));
+        worker.put(BrowserCheck.ORIGINS, environment.getOrDefault("HIGHWATER_REST_ORIGINS", ""));
+        worker.merge(
+                "rest.extension.classes",
+                BrowserCheck.class.getName(),
+                (others, check) -> others.isBlank() ? check : check + "," + others);
         return worker;
     }
 

@@ -146,7 +146,11 @@ class SignInIT {
     private String token(String user, String scope) throws JOSEException {
         var token = new SignedJWT(
                 new JWSHeader(JWSAlgorithm.RS256),
-                new JWTClaimsSet.Builder().subject(user).claim("scope", scope).build());
+                new JWTClaimsSet.Builder()
+                        .subject(user)
+                        .audience("highwater")
+                        .claim("scope", scope)
+                        .build());
         token.sign(new RSASSASigner(key));
         return token.serialize();
     }

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// What operators see and do over HTTP.
@@ -171,6 +174,22 @@ class OperationsIT {
         service.post("/sagas/" + saga + "/resume", BECAUSE);
         assertThat(service.state(saga)).isEqualTo("RUNNING");
         assertThat(service.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
+    }
+
+    @Test
+    void theTimelineNamesWhoIsLoggedInWhateverTheBodySays() throws Exception {
+        var saga = service.place(order);
+
+        MockMvcBuilders.webAppContextSetup(service.web())
+                .build()
+                .perform(MockMvcRequestBuilders.post("/sagas/{id}/suspend", saga)
+                        .principal(() -> "erik")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content(BECAUSE));
+
+        assertThat(service.get("/sagas/" + saga).findValuesAsString("actor"))
+                .contains("erik")
+                .doesNotContain("olga");
     }
 
     @Test

@@ -4,6 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -29,5 +37,20 @@ class KafkaConnectIT {
         patiently.untilAsserted(() -> assertThat(TopicRecords.in(platform.kafka()))
                 .filteredOn(record -> record.topic().equals("connect-orders_events"))
                 .anyMatch(record -> new String(record.value(), UTF_8).contains(order)));
+    }
+
+    @Test
+    void thePageOfAnotherSiteCannotChangeAConnector() throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(
+                        Addresses.local(platform.directory().ports()).of(Ports.CONNECT) + "/connectors/none/restart"))
+                .header("Origin", "https://other.example")
+                .POST(BodyPublishers.noBody());
+
+        try (var http = HttpClient.newHttpClient()) {
+            var answer = http.send(request.build(), BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).isEqualTo(403);
+            assertThat(answer.body()).contains("HIGHWATER_REST_ORIGINS");
+        }
     }
 }

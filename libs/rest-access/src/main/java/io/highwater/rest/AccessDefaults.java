@@ -1,15 +1,19 @@
 package io.highwater.rest;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /// A service listens on loopback unless it is told otherwise, and is reachable from elsewhere only with tokens.
+/// Tokens must name the audience `highwater`, unless others are set.
 public final class AccessDefaults implements EnvironmentPostProcessor {
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
@@ -23,7 +27,9 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
         environment
                 .getPropertySources()
                 .addLast(new MapPropertySource("loopback", Map.of("server.address", "127.0.0.1")));
+        Tokenless.noteStart(needsTokens(environment));
         if (needsTokens(environment)) {
+            requireAudience(environment);
             // Details quote errors, and an error may quote a row.
             environment
                     .getPropertySources()
@@ -46,6 +52,18 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
                     address,
                     "other machines could reach this service without a token. Use the compose profile 'secure', or set %sissuer-uri, or set highwater.rest.open=true behind a gateway that checks logins"
                             .formatted(JWT));
+        }
+    }
+
+    /// Without an audience, or with an empty one, Spring Security accepts the issuer's tokens for any application.
+    private static void requireAudience(ConfigurableEnvironment environment) {
+        List<String> audiences = Binder.get(environment)
+                .bind(JWT + "audiences", Bindable.listOf(String.class))
+                .orElseGet(List::of);
+        if (audiences.isEmpty() && !RestSettings.of(environment).anyAudience()) {
+            environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("audience", Map.of(JWT + "audiences", "highwater")));
         }
     }
 }

@@ -26,7 +26,7 @@ public final class OnlyWithTokens implements AutoConfigurationImportFilter, Cond
             String name = String.valueOf(configurations[index]);
             matches[index] = needsTokens
                     || !(name.startsWith("org.springframework.boot.security.")
-                            || name.startsWith("io.highwater.rest."));
+                            || name.equals("io.highwater.rest.RestAccessAutoConfiguration"));
         }
         return matches;
     }

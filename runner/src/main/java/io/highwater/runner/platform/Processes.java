@@ -213,6 +213,8 @@ final class Processes {
         settings.put("highwater.http.host", this.settings.listenAddress());
         settings.put("highwater.http.port", ports.of(Ports.http(name)));
         settings.put("log.dirs", installation.directory().folder(name));
+        // Each topic is created by its owner, with its partitions and settings.
+        settings.put("auto.create.topics.enable", false);
         List<String> brokers = ports.brokers();
         if (brokers.size() > 1) {
             int node = brokers.indexOf(name) + 1;

@@ -54,7 +54,7 @@ class ComposeFileTest {
                 var told = new TreeSet<>(environment(process.name()).keySet());
                 told.removeAll(ONLY_IN_CONTAINERS);
                 // A process has them from the runner's environment.
-                told.removeIf(name -> name.startsWith("HIGHWATER_KAFKA_") || name.startsWith("SPRING_SECURITY_"));
+                told.removeIf(name -> name.matches("(HIGHWATER_KAFKA|HIGHWATER_REST|SPRING_SECURITY)_.*"));
 
                 assertThat(process.environment().keySet()).as(process.name()).containsAll(withoutModes(told));
             }

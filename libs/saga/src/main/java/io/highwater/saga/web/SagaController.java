@@ -13,6 +13,7 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
+import java.security.Principal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,29 +108,34 @@ class SagaController {
     }
 
     @PostMapping("/{sagaId}/retry")
-    SagaResource retry(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
-        return operate(sagaId, request.operation(Action.RETRY));
+    SagaResource retry(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.RETRY, login));
     }
 
     @PostMapping("/{sagaId}/compensate")
-    SagaResource compensate(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
-        return operate(sagaId, request.operation(Action.COMPENSATE));
+    SagaResource compensate(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.COMPENSATE, login));
     }
 
     /// Goes on without the awaited reply.
     @PostMapping("/{sagaId}/skip-step")
-    SagaResource skipStep(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
-        return operate(sagaId, request.operation(Action.SKIP_STEP));
+    SagaResource skipStep(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.SKIP_STEP, login));
     }
 
     @PostMapping("/{sagaId}/suspend")
-    SagaResource suspend(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
-        return operate(sagaId, request.operation(Action.SUSPEND));
+    SagaResource suspend(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.SUSPEND, login));
     }
 
     @PostMapping("/{sagaId}/resume")
-    SagaResource resume(@PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request) {
-        return operate(sagaId, request.operation(Action.RESUME));
+    SagaResource resume(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.RESUME, login));
     }
 
     @ExceptionHandler

@@ -3,14 +3,16 @@ package io.highwater.saga.web;
 import io.highwater.saga.engine.Operation;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
 /// The body of an operator's action.
 ///
 /// @param reason   why
-/// @param operator name of the operator; "operator" when absent
+/// @param operator name of the operator, for a request without a login; "operator" when absent
 /// @param step     act only if the saga waits for this step; whatever it waits for when absent
 record SagaOperationRequest(
         @NotNull(message = Text.MISSING) @Size(max = 1_000, message = Text.TOO_LONG) @Text(blank = false)
@@ -24,8 +26,17 @@ record SagaOperationRequest(
     /// Of several wrong fields, the first of these is reported.
     static final List<String> FIELDS = List.of("step", "operator", "reason");
 
-    Operation operation(Operation.Action action) {
-        return new Operation(
-                action, Objects.requireNonNullElse(step, ""), Objects.requireNonNullElse(operator, "operator"), reason);
+    Operation operation(Operation.Action action, @Nullable Principal login) {
+        String who = login == null ? Objects.requireNonNullElse(operator, "operator") : nameOf(login);
+        return new Operation(action, Objects.requireNonNullElse(step, ""), who, reason);
+    }
+
+    /// Cut to what the timeline holds.
+    private static String nameOf(Principal login) {
+        String name = login.getName();
+        if (name == null || name.isBlank()) {
+            throw new Refusal(HttpStatus.FORBIDDEN, "operator", "is not named by the login", null);
+        }
+        return name.substring(0, Math.min(name.length(), Text.SHORT));
     }
 }

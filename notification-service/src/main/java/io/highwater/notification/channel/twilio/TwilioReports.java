@@ -4,6 +4,7 @@ import com.twilio.security.RequestValidator;
 import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.web.RefusedRequestException;
+import io.highwater.rest.OwnHost;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -38,6 +40,13 @@ class TwilioReports {
         this.signatures = new RequestValidator(Objects.requireNonNull(
                 settings.authToken(), "highwater.notification.channels.twilio.auth-token must be set"));
         this.address = Objects.requireNonNull(settings.statusCallback());
+    }
+
+    /// A tunnel or a proxy passes Twilio's reports on under the public name.
+    @Bean
+    static OwnHost statusCallbackHost(TwilioSettings settings) {
+        return new OwnHost(
+                String.valueOf(Objects.requireNonNull(settings.statusCallback()).getHost()));
     }
 
     /// @param report all fields, those of the query included

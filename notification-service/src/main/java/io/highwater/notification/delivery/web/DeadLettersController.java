@@ -12,6 +12,7 @@ import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Violation;
+import io.highwater.rest.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import java.time.Clock;
@@ -88,7 +89,7 @@ class DeadLettersController {
         var order = new Redrive(
                 UuidV7.next(clock),
                 clock.instant(),
-                request.who(),
+                Caller.name(request.who()),
                 request.why(),
                 json.convertValue(selection, FIELDS),
                 request.rate(),

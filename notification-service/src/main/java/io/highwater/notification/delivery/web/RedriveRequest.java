@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 /// @param ratePerSecond how many become due each second; 10 when absent
 /// @param limit         most deliveries at once, the oldest first; 1000 when absent
 /// @param reason        why; required unless it is a dry run
-/// @param operator      name of the operator; "operator" when absent
+/// @param operator      name of the operator, in a service without tokens; "operator" when absent
 @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
 record RedriveRequest(
         @NotNull(message = "must be given; \\{\\} selects every dead letter")

@@ -1,0 +1,17 @@
+package io.highwater.rest;
+
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextType;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+
+/// A `management.server.port` of its own has none of the service's filters, and the relay's actions are there.
+@ManagementContextConfiguration(value = ManagementContextType.CHILD, proxyBeanMethods = false)
+@ConditionalOnBean(BrowserGuard.class)
+class ManagementPortGuard {
+    @Bean
+    FilterRegistrationBean<BrowserGuard> browserGuardRegistration(BrowserGuard guard) {
+        return new FilterRegistrationBean<>(guard);
+    }
+}

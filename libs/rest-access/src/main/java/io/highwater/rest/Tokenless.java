@@ -1,0 +1,37 @@
+package io.highwater.rest;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.servlet.support.RequestContextUtils;
+
+/// Whether code runs in a service that asks for no tokens. In doubt it does not. Thread-safe.
+final class Tokenless {
+    private enum Started {
+        NOTHING,
+        ONLY_WITHOUT_TOKENS,
+        SOME_WITH_TOKENS
+    }
+
+    /// A thread without a request cannot tell its service, and a JVM may hold several.
+    private static final AtomicReference<Started> STARTED = new AtomicReference<>(Started.NOTHING);
+
+    private Tokenless() {}
+
+    static void noteStart(boolean needsTokens) {
+        if (needsTokens) {
+            STARTED.set(Started.SOME_WITH_TOKENS);
+        } else {
+            STARTED.compareAndSet(Started.NOTHING, Started.ONLY_WITHOUT_TOKENS);
+        }
+    }
+
+    static boolean isThisService() {
+        if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes)) {
+            return STARTED.get() == Started.ONLY_WITHOUT_TOKENS;
+        }
+        var request = attributes.getRequest();
+        var service = RequestContextUtils.findWebApplicationContext(request, request.getServletContext());
+        return service != null && !AccessDefaults.needsTokens(service.getEnvironment());
+    }
+}
