@@ -70,6 +70,8 @@ class InsightsIT {
                 "PLAINTEXT://127.0.0.1:0",
                 "log.dirs",
                 directory.resolve("broker").toString(),
+                "auto.create.topics.enable",
+                "false",
                 "highwater.http.port",
                 "-1",
                 "group.initial.rebalance.delay.ms",
@@ -219,6 +221,31 @@ class InsightsIT {
         instance.send("POST", "/rebuild?force=true");
         eventually(() ->
                 assertThat(instance.get("").path("warnings").toString()).contains("2 offsets or more were deleted"));
+    }
+
+    @Test
+    @Order(7)
+    void aDeletedTopicLowersNoNumberUntilARebuildIsForced() throws Exception {
+        int placed = instance.get("").at("/totals/placed").asInt();
+
+        admin.deleteTopics(List.of(TOPIC)).all().get();
+        eventually(() ->
+                assertThat(instance.get("/status").path("trouble").asString()).contains("does not exist"));
+        admin.createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1))).all().get();
+        send(placed(12, "alice", "book", 1, minute));
+
+        eventually(() -> {
+            JsonNode all = instance.get("");
+            assertThat(all.at("/totals/placed").asInt(0)).isEqualTo(placed + 1);
+            assertThat(all.path("warnings").toString()).contains("orders_events was deleted and created again");
+        });
+        assertThat(instance.send("POST", "/rebuild").path("status").asInt()).isEqualTo(409);
+        instance.send("POST", "/rebuild?force=true");
+        eventually(() -> {
+            JsonNode all = instance.get("");
+            assertThat(all.at("/totals/placed").asInt(0)).isOne();
+            assertThat(all.path("warnings")).isEmpty();
+        });
     }
 
     /// Each answer meanwhile has the same numbers, or says why not.

@@ -4,6 +4,7 @@ import io.highwater.insights.topology.InsightsTopology;
 import io.highwater.kafka.Backlog;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -24,7 +26,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /// The topics and groups of the service. Each call ends within seconds. Not thread-safe.
-record Cluster(Admin admin, Backlog backlog, GenerationLog generations) implements AutoCloseable {
+record Cluster(Admin admin, Backlog backlog, GenerationLog generations, InsightsSettings.NewTopics shape)
+        implements AutoCloseable {
     private static final int TIMEOUT_MS = 8_000;
 
     /// Creates the topics that are missing.
@@ -42,7 +45,7 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations) implemen
         var admin = Admin.create(client);
         try {
             createTopics(admin, settings.topics());
-            return new Cluster(admin, new Backlog(admin, client), new GenerationLog(client));
+            return new Cluster(admin, new Backlog(admin, client), new GenerationLog(client), settings.topics());
         } catch (ExecutionException | InterruptedException | KafkaException e) {
             admin.close(Duration.ZERO);
             throw e;
@@ -54,9 +57,8 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations) implemen
         Set<String> there = admin.listTopics().names().get();
         var missing = Stream.of(
                         new NewTopic(InsightsTopology.SOURCE, shape.partitions(), shape.replicationFactor()),
-                        new NewTopic(InsightsTopology.DEAD_LETTERS, 1, shape.replicationFactor()),
-                        new NewTopic(GenerationLog.TOPIC, 1, shape.replicationFactor())
-                                .configs(Map.of("retention.ms", "-1")))
+                        keptForGood(InsightsTopology.DEAD_LETTERS, shape),
+                        keptForGood(GenerationLog.TOPIC, shape))
                 .filter(topic -> !there.contains(topic.name()))
                 .toList();
         for (var creation : admin.createTopics(missing).values().values()) {
@@ -64,15 +66,37 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations) implemen
         }
     }
 
+    private static NewTopic keptForGood(String name, InsightsSettings.NewTopics shape) {
+        return new NewTopic(name, 1, shape.replicationFactor()).configs(Map.of("retention.ms", "-1"));
+    }
+
     /// Differs on a copy of the cluster, where the same records have other offsets.
     Uuid identity() throws ExecutionException, InterruptedException {
         return describe(GenerationLog.TOPIC).topicId();
     }
 
-    List<TopicPartition> source() throws ExecutionException, InterruptedException {
-        return describe(InsightsTopology.SOURCE).partitions().stream()
-                .map(partition -> new TopicPartition(InsightsTopology.SOURCE, partition.partition()))
+    /// Creates the topic of the dead letters again if it was deleted: Kafka Streams would fail on the next one.
+    Source source() throws ExecutionException, InterruptedException {
+        var ids = new HashMap<String, String>();
+        for (TopicListing topic : admin.listTopics().listings().get()) {
+            ids.put(topic.name(), topic.topicId().toString());
+        }
+        if (!ids.containsKey(InsightsTopology.DEAD_LETTERS)) {
+            await(
+                    admin.createTopics(List.of(keptForGood(InsightsTopology.DEAD_LETTERS, shape)))
+                            .all(),
+                    TopicExistsException.class);
+        }
+        if (!ids.containsKey(InsightsTopology.SOURCE)) {
+            throw new UnavailableException(InsightsTopology.SOURCE + " does not exist; the services create it again");
+        }
+        // The id and the partitions come from one answer.
+        TopicDescription source = describe(InsightsTopology.SOURCE);
+        ids.put(source.name(), source.topicId().toString());
+        var partitions = source.partitions().stream()
+                .map(partition -> new TopicPartition(source.name(), partition.partition()))
                 .toList();
+        return new Source(backlog.starts(partitions), ids);
     }
 
     /// Deletes the groups and changelogs of earlier generations. Returns false if an instance still runs one.

@@ -1,6 +1,5 @@
 package io.highwater.insights.projection;
 
-import io.highwater.insights.topology.InsightsTopology;
 import io.highwater.kafka.Backlog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ final class Generations implements AutoCloseable {
     /// Of the step before. Under load no generation ever reaches the present ones.
     private Map<TopicPartition, Long> ends = Map.of();
 
+    private String sourceId = "";
     private int deletedBefore;
 
     Generations(Cluster cluster, Path folder, InsightsSettings settings, HostInfo self) {
@@ -43,24 +43,31 @@ final class Generations implements AutoCloseable {
     }
 
     View step() throws ExecutionException, InterruptedException {
-        log.readToEnd();
-        List<TopicPartition> source = cluster.source();
-        // The changelogs of a generation fit only the partitions that it began with.
-        if (log.newest().filter(newest -> newest.partitions() == source.size()).isEmpty()) {
-            begin(source.size());
+        Source source = look();
+        if (log.newest().filter(source::fits).isEmpty() && loss(source).isEmpty()) {
+            begin(source, false);
         }
-        Map<TopicPartition, Long> starts = cluster.backlog().starts(source);
-        Map<TopicPartition, Long> present = cluster.backlog().ends(source);
+        if (!source.id().equals(sourceId)) {
+            // A running client would keep its positions, and skip as many records of the new topic.
+            projections.values().forEach(Projection::close);
+            projections.clear();
+            ends = Map.of();
+            sourceId = source.id();
+        }
+        Map<TopicPartition, Long> present =
+                cluster.backlog().ends(source.starts().keySet());
         ends = ends.keySet().equals(present.keySet()) ? ends : present;
         var progress = new HashMap<Integer, Progress>();
         for (Generation generation : wanted()) {
-            progress.put(generation.number(), run(generation, starts));
+            progress.put(generation.number(), run(generation, source));
         }
         ends = present;
         return new View(
                 log.serving().flatMap(serving -> running(serving, progress)),
                 log.building().flatMap(building -> running(building, progress)),
-                "");
+                log.serving()
+                        .map(serving -> source.trouble(serving, log.building()))
+                        .orElse(""));
     }
 
     /// Stops and deletes the generations that are over. To be called when queries have the result of [#step].
@@ -79,28 +86,48 @@ final class Generations implements AutoCloseable {
     }
 
     /// Returns the number of the generation that is being built, which may have begun earlier.
-    int rebuild(boolean evenIfTruncated) throws ExecutionException, InterruptedException {
-        log.readToEnd();
-        if (log.building().isEmpty()) {
-            List<TopicPartition> source = cluster.source();
-            long deleted = Backlog.distance(Map.of(), cluster.backlog().starts(source));
-            if (!evenIfTruncated
-                    && deleted > log.serving().map(Generation::missedOffsets).orElse(0L)) {
-                throw new RebuildRefusedException(
-                        "The first %s offsets of %s are deleted, so a rebuild would count fewer orders. Force it to accept that"
-                                .formatted(deleted, InsightsTopology.SOURCE));
+    int rebuild(boolean force) throws ExecutionException, InterruptedException {
+        Source source = look();
+        if (log.building().filter(building -> mayTakeOver(building, source)).isEmpty()) {
+            Optional<String> loss = loss(source);
+            if (loss.isPresent() && !force) {
+                throw new RebuildRefusedException(loss.get() + ". Force it to accept that");
             }
-            begin(source.size());
+            begin(source, force);
         }
         return log.newest().orElseThrow().number();
     }
 
-    private void begin(int partitions) throws ExecutionException, InterruptedException {
+    /// Also notes the ids of the topics that a generation has got since.
+    private Source look() throws ExecutionException, InterruptedException {
+        log.readToEnd();
+        Source source = cluster.source();
+        for (Generation generation : wanted()) {
+            Generation informed = generation.having(source.topicIds());
+            if (!informed.equals(generation)) {
+                log.write(informed);
+            }
+        }
+        return source;
+    }
+
+    private Optional<String> loss(Source source) {
+        return log.serving().flatMap(source::lossAgainst);
+    }
+
+    private boolean mayTakeOver(Generation building, Source source) {
+        return log.serving()
+                .map(serving -> source.mayReplace(serving, building))
+                .orElse(true);
+    }
+
+    private void begin(Source source, boolean forced) throws ExecutionException, InterruptedException {
+        int partitions = source.partitions();
         int number = log.newest().map(Generation::number).orElse(0) + 1;
         boolean resized = log.newest()
                 .filter(last -> last.resized() || last.partitions() != partitions)
                 .isPresent();
-        log.write(new Generation(number, partitions, resized, false, 0));
+        log.write(new Generation(number, partitions, resized, false, 0, forced, Map.of()).having(source.topicIds()));
         LOG.atInfo()
                 .addKeyValue("generation", number)
                 .addKeyValue("partitions", partitions)
@@ -111,8 +138,8 @@ final class Generations implements AutoCloseable {
         return Stream.concat(log.serving().stream(), log.building().stream()).toList();
     }
 
-    private Progress run(Generation generation, Map<TopicPartition, Long> starts)
-            throws ExecutionException, InterruptedException {
+    private Progress run(Generation generation, Source source) throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> starts = source.starts();
         int number = generation.number();
         Map<TopicPartition, Long> positions = cluster.backlog().positions(Generation.applicationId(number));
         // Before Kafka Streams starts: it would skip the gap and leave no trace of it.
@@ -127,7 +154,10 @@ final class Generations implements AutoCloseable {
         }
         Progress progress =
                 projection.progress(cluster.backlog().between(positions, ends), Backlog.distance(starts, ends));
-        if (!generation.caughtUp() && progress.state() == KafkaStreams.State.RUNNING && progress.offsetsBehind() == 0) {
+        if (!generation.caughtUp()
+                && progress.state() == KafkaStreams.State.RUNNING
+                && progress.offsetsBehind() == 0
+                && mayTakeOver(generation.merge(generation.with(false, missed)), source)) {
             log.write(generation.with(true, missed));
         }
         return progress;

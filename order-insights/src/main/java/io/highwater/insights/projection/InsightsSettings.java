@@ -21,14 +21,24 @@ record InsightsSettings(
             @DefaultValue("6") int partitions,
             @DefaultValue("-1") short replicationFactor) {}
 
+    /// @param remember       for how long a repeated event is recognised; zero is for ever
     /// @param step           how often progress and generations are looked at
     /// @param advertisedHost where other instances reach this one
     /// @param streams        properties of Kafka Streams
     record Own(
-            String stateDirectory, Duration grace, Duration step, String advertisedHost, Map<String, String> streams) {
+            String stateDirectory,
+            Duration grace,
+            Duration remember,
+            Duration step,
+            String advertisedHost,
+            Map<String, String> streams) {
         Own {
             if (grace.isNegative() || grace.compareTo(StateStores.MINUTES_KEPT) > 0) {
                 throw new IllegalArgumentException("highwater.insights.grace must be from 0s to 7d but is " + grace);
+            }
+            if (remember.isNegative()) {
+                throw new IllegalArgumentException(
+                        "highwater.insights.remember must not be negative but is " + remember);
             }
         }
     }

@@ -19,7 +19,7 @@ final class Projection implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     private final int generation;
-    private final Duration grace;
+    private final InsightsSettings.Own own;
     private final Properties properties = new Properties();
     private Restoration restoration = new Restoration();
     private KafkaStreams streams;
@@ -28,7 +28,7 @@ final class Projection implements AutoCloseable {
 
     Projection(int generation, InsightsSettings settings, Path folder, HostInfo self) {
         this.generation = generation;
-        this.grace = settings.insights().grace();
+        this.own = settings.insights();
         properties.put(
                 StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) settings.topics().replicationFactor());
         properties.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, BoundedRocksDb.class);
@@ -41,7 +41,7 @@ final class Projection implements AutoCloseable {
     }
 
     private KafkaStreams start() {
-        var started = new KafkaStreams(InsightsTopology.build(grace), properties);
+        var started = new KafkaStreams(InsightsTopology.build(own.grace(), own.remember()), properties);
         restoration = new Restoration();
         started.setGlobalStateRestoreListener(restoration);
         started.setUncaughtExceptionHandler(thrown -> {

@@ -47,21 +47,23 @@ public final class Supervisor implements AutoCloseable {
 
     /// Returns the number of the generation that is being built.
     ///
-    /// @throws RebuildRefusedException when counted events are no longer in the log, unless `evenIfTruncated`
+    /// @throws RebuildRefusedException when counted events are no longer in the log, unless `force`
     /// @throws UnavailableException when the cluster does not answer
-    public int rebuild(boolean evenIfTruncated) throws InterruptedException {
+    public int rebuild(boolean force) throws InterruptedException {
         Generations connected = generations;
         if (connected == null) {
             throw new UnavailableException(view.summary());
         }
-        Future<Integer> begun = thread.submit(() -> connected.rebuild(evenIfTruncated));
+        Future<Integer> begun = thread.submit(() -> connected.rebuild(force));
         try {
             return begun.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             begun.cancel(false);
-            throw e.getCause() instanceof RebuildRefusedException refusal
-                    ? refusal
-                    : new UnavailableException(settings.explain(e));
+            throw switch (e.getCause()) {
+                case RebuildRefusedException refusal -> refusal;
+                case UnavailableException unavailable -> unavailable;
+                case null, default -> new UnavailableException(settings.explain(e));
+            };
         }
     }
 
@@ -92,6 +94,8 @@ public final class Supervisor implements AutoCloseable {
             connected.tidy();
         } catch (InterruptedException | InterruptException _) {
             Thread.currentThread().interrupt();
+        } catch (UnavailableException e) {
+            view = view.with(String.valueOf(e.getMessage()));
         } catch (IOException | StreamsException e) {
             view = view.with("Kafka Streams cannot start with the state in %s: %s"
                     .formatted(settings.insights().stateDirectory(), e));

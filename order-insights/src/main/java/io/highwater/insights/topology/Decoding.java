@@ -43,6 +43,7 @@ final class Decoding extends ContextualProcessor<byte[], byte[], byte[], Decodin
         try {
             fact = Facts.read(typeOf(record), orEmpty(record.value()));
             fact.ifPresent(read -> requirePlausible(read.at(), record));
+            fact.ifPresent(this::requireRemembered);
         } catch (IllegalArgumentException e) {
             refuse(record, String.valueOf(e.getMessage()));
             return;
@@ -58,6 +59,14 @@ final class Decoding extends ContextualProcessor<byte[], byte[], byte[], Decodin
         if (at.isBefore(EARLIEST) || at.isAfter(written.plus(CLOCK_SKEW))) {
             throw new IllegalArgumentException(
                     "the event has the time %s but was written at %s".formatted(at, written));
+        }
+    }
+
+    private void requireRemembered(Fact fact) {
+        if (new SeenFacts(context().getStateStore(StateStores.SEEN)).isInDoubt(fact)) {
+            throw new IllegalArgumentException(
+                    "the event of %s is older than highwater.insights.remember, and may have been counted before"
+                            .formatted(fact.at()));
         }
     }
 

@@ -1,27 +1,36 @@
 package io.highwater.insights.topology;
 
 import io.highwater.insights.model.Fact;
-import java.util.Objects;
+import java.time.Duration;
+import java.time.Instant;
 import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
-import org.apache.kafka.streams.state.KeyValueStore;
 
 /// Passes each fact on once. Exactly-once processing does not cover an event that is in the log twice, as after a
 /// redrive or when an outbox is read anew.
 final class Deduplication extends ContextualFixedKeyProcessor<byte[], Fact, Fact> {
+    /// After so many facts, as many orders are swept. An order has two or three facts, so the sweep outruns the growth
+    /// of the store, and no step of it is long.
+    static final int SWEEP = 1_000;
+
+    private final Duration remember;
+    private String cursor = SeenFacts.FIRST;
+    private long facts;
+
+    /// @param remember for how long after its last fact an order is remembered at least; zero is for ever
+    Deduplication(Duration remember) {
+        this.remember = remember;
+    }
+
     @Override
     public void process(FixedKeyRecord<byte[], Fact> record) {
-        KeyValueStore<String, Integer> seen = context().getStateStore(StateStores.SEEN);
-        String order = record.value().orderId().toString();
-        int bit = switch (record.value()) {
-            case Fact.Placement _ -> 1;
-            case Fact.Ending _ -> 2;
-            case Fact.Refund _ -> 4;
-        };
-        int bits = Objects.requireNonNullElse(seen.get(order), 0);
-        if ((bits & bit) == 0) {
-            seen.put(order, bits | bit);
+        var seen = new SeenFacts(context().getStateStore(StateStores.SEEN));
+        var now = Instant.ofEpochMilli(context().currentSystemTimeMs());
+        if (seen.add(record.value(), now)) {
             context().forward(record);
+        }
+        if (++facts % SWEEP == 0 && remember.isPositive()) {
+            cursor = seen.sweep(cursor, SWEEP, record.value().at().minus(remember), now);
         }
     }
 }

@@ -1,14 +1,24 @@
 package io.highwater.insights.topology;
 
+import io.highwater.contracts.MessageType;
+import io.highwater.contracts.orders.CancellationRequested;
+import io.highwater.contracts.orders.OrderConfirmed;
+import io.highwater.contracts.orders.OrderEvent;
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
 import io.highwater.contracts.orders.OrderRejected;
 import io.highwater.contracts.orders.OrderReturned;
 import io.highwater.contracts.orders.OrderShipped;
+import io.highwater.contracts.orders.ReturnRejected;
+import io.highwater.contracts.orders.ReturnRequested;
 import io.highwater.insights.model.Fact;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -24,20 +34,36 @@ final class Facts {
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .build();
 
+    /// By `ce_type`.
+    private static final Map<String, Class<? extends OrderEvent>> TYPES = Stream.of(
+                    OrderEvent.class.getPermittedSubclasses())
+            .collect(Collectors.toUnmodifiableMap(
+                    type -> type.getAnnotation(MessageType.class).value(), type -> type.asSubclass(OrderEvent.class)));
+
+    /// They change no number, so their payloads are not even parsed.
+    private static final Set<Class<?>> UNREAD =
+            Set.of(OrderConfirmed.class, CancellationRequested.class, ReturnRequested.class, ReturnRejected.class);
+
     private Facts() {}
 
     /// Empty for an event that changes no number.
     ///
     /// @throws IllegalArgumentException for an unknown type, and for a payload that is not of its type
     static Optional<Fact> read(String type, byte[] payload) {
-        Optional<Fact> fact = switch (type) {
-            case "OrderPlaced.v1" -> Optional.of(of(parse(payload, OrderPlaced.class)));
-            case "OrderShipped.v1" -> Optional.of(of(parse(payload, OrderShipped.class)));
-            case "OrderRejected.v1" -> Optional.of(of(parse(payload, OrderRejected.class)));
-            case "OrderReturned.v1" -> Optional.of(of(parse(payload, OrderReturned.class)));
-            case "OrderConfirmed.v1", "CancellationRequested.v1", "ReturnRequested.v1", "ReturnRejected.v1" ->
-                Optional.empty();
-            default -> throw new IllegalArgumentException("unknown ce_type '%s'".formatted(type));
+        Class<? extends OrderEvent> event = TYPES.get(type);
+        if (event == null) {
+            throw new IllegalArgumentException("unknown ce_type '%s'".formatted(type));
+        }
+        if (UNREAD.contains(event)) {
+            return Optional.empty();
+        }
+        // No default: a new type of event does not compile until it has its case.
+        Optional<Fact> fact = switch (parse(payload, event)) {
+            case OrderPlaced placed -> Optional.of(of(placed));
+            case OrderShipped shipped -> Optional.of(of(shipped));
+            case OrderRejected rejected -> Optional.of(of(rejected));
+            case OrderReturned returned -> Optional.of(of(returned));
+            case OrderConfirmed _, CancellationRequested _, ReturnRequested _, ReturnRejected _ -> Optional.empty();
         };
         require(
                 fact.stream().allMatch(read -> read.orderId() != null && isName(read.userId()) && read.at() != null),

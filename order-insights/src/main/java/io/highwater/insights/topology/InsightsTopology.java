@@ -21,7 +21,8 @@ public final class InsightsTopology {
     private InsightsTopology() {}
 
     /// @param grace for how long after its end a minute takes events, by the time of the partition's newest event
-    public static Topology build(Duration grace) {
+    /// @param remember for how long a repeated event is recognised; zero is for ever
+    public static Topology build(Duration grace, Duration remember) {
         var builder = new StreamsBuilder();
         StateStores.all().forEach(builder::addStateStore);
 
@@ -29,14 +30,14 @@ public final class InsightsTopology {
                         SOURCE,
                         Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())
                                 .withTimestampExtractor(Decoding::timeOfRecord))
-                .process(Decoding::new, StateStores.TOTALS);
+                .process(Decoding::new, StateStores.TOTALS, StateStores.SEEN);
         only(Decoding.DeadLetter.class, records)
                 .mapValues(letter -> letter.record().value())
                 .to(DEAD_LETTERS, Produced.with(Serdes.ByteArray(), Serdes.ByteArray()));
 
         KStream<byte[], Fact> facts = only(Decoding.Decoded.class, records)
                 .mapValues(Decoding.Decoded::fact)
-                .processValues(Deduplication::new, StateStores.SEEN);
+                .processValues(() -> new Deduplication(remember), StateStores.SEEN);
         KStream<byte[], Saga> sagas = SagaJoin.of(only(Fact.Placement.class, facts), only(Fact.Ending.class, facts));
         KStream<byte[], Saga> shipped = sagas.filter((_, saga) -> saga.ending().ships());
 

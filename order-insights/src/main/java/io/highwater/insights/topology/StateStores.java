@@ -15,7 +15,7 @@ import org.apache.kafka.streams.state.WindowStore;
 
 /// What each partition keeps in RocksDB, and in a changelog topic of the same name.
 public final class StateStores {
-    /// By order: which of its facts were counted.
+    /// By order: its [SeenFacts].
     static final String SEEN = "seen";
 
     /// By customer and order: the half of a saga that waits for the other. The placements are the open orders.

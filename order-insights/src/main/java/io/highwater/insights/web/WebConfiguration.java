@@ -28,6 +28,7 @@ class WebConfiguration {
                     .isPresent();
             return (answers ? Health.up() : Health.unknown())
                     .withDetail("summary", view.summary())
+                    .withDetail("trouble", view.trouble())
                     .build();
         };
     }
