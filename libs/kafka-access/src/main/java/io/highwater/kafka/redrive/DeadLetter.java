@@ -57,6 +57,18 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
     /// Returns when it is in its origin again, and a note about that in [DeadLetterTopics#AUDIT].
     public void writeBack(Producer<byte[], byte[]> producer, String operator, String reason)
             throws InterruptedException, ExecutionException {
+        producer.send(again()).get();
+        note(producer, "redrive", operator, reason);
+    }
+
+    /// Returns when a note in [DeadLetterTopics#AUDIT] says that it waits no longer. The record stays in its topic.
+    public void discard(Producer<byte[], byte[]> producer, String operator, String reason)
+            throws InterruptedException, ExecutionException {
+        note(producer, "discard", operator, reason);
+    }
+
+    private void note(Producer<byte[], byte[]> producer, String action, String operator, String reason)
+            throws InterruptedException, ExecutionException {
         String summary = summary();
         var note = Map.of(
                 "letter",
@@ -66,8 +78,9 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
                 "operator",
                 operator,
                 "reason",
-                reason);
-        producer.send(again()).get();
+                reason,
+                "action",
+                action);
         producer.send(new ProducerRecord<>(
                         DeadLetterTopics.AUDIT,
                         place().getBytes(UTF_8),
