@@ -226,6 +226,11 @@ services:
       HIGHWATER_CONSOLE_ORDER_SERVICE: http://order-service:8080
       HIGHWATER_CONSOLE_SAGA_ORCHESTRATOR: http://saga-orchestrator:8080
       HIGHWATER_CONSOLE_NOTIFICATION_SERVICE: http://notification-service:8080
+      HIGHWATER_CONSOLE_INVENTORY_SERVICE: http://inventory-service:8080
+      HIGHWATER_CONSOLE_PAYMENT_SERVICE: http://payment-service:8080
+      HIGHWATER_CONSOLE_NOTIFICATION_DEAD_LETTER_WORKER: http://notification-dead-letter-worker:8080
+      HIGHWATER_CONSOLE_OUTBOX_RELAY: http://outbox-relay:8080
+      HIGHWATER_CONSOLE_ORDER_INSIGHTS: http://order-insights:8080
     volumes: ["secrets-console:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_CONSOLE}:8080"]
 

@@ -4,9 +4,11 @@ import {HELD, LATE, morph} from './morph.js';
 
 const PATIENCE_MS = 15_000;
 const TOAST_MS = 6_000;
+const COUNT_MS = 5_000;
 
 const main = document.querySelector('main');
 const live = document.querySelector('#live');
+const count = document.querySelector('#count');
 const toast = document.querySelector('#toast');
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 // Swedish writes 2026-01-31 08:00:00, as the server does.
@@ -35,23 +37,50 @@ async function load(url, options) {
   try {
     const response = await fetch(url, {...options, signal: AbortSignal.timeout(PATIENCE_MS)});
     if (response.status === 401) return location.reload();
-    const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+    const page = parse(await response.text());
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
     if (number !== loads) return; // A slow answer must not undo a newer one.
     if (page.querySelector(LATE)) say('A source is slow to answer. Some of this page may be out of date.');
     localize(page);
     morph(main, page.querySelector('main'));
+    morph(count, page.querySelector('#count'));
   } catch {
-    say('The console does not answer. This page may be out of date.');
+    say(options
+      ? 'The console has not answered. The result is unknown: the action may have happened.'
+      : 'The console does not answer. This page may be out of date.');
   }
 }
 
 async function keepUpToDate() {
   while (main.dataset.refreshMs) {
-    await new Promise(resolve => setTimeout(resolve, main.dataset.refreshMs));
-    if (!document.hidden && live.ariaPressed === 'true' && !submitting.size) await load(location.href);
+    await pause(main.dataset.refreshMs);
+    if (isWatched() && !submitting.size) await load(location.href);
     labelLive();
   }
+}
+
+async function keepCounting() {
+  for (;;) {
+    try {
+      const response = isWatched() && await fetch('/attention/count', {signal: AbortSignal.timeout(PATIENCE_MS)});
+      if (response.ok) count.textContent = parse(await response.text()).querySelector('#count').textContent;
+    } catch {
+      count.textContent = '?';
+    }
+    await pause(COUNT_MS);
+  }
+}
+
+function isWatched() {
+  return !document.hidden && live.ariaPressed === 'true';
+}
+
+function pause(ms) {
+  return new Promise(resolve => setTimeout(resolve, ms));
+}
+
+function parse(html) {
+  return new DOMParser().parseFromString(html, 'text/html');
 }
 
 function labelLive() {
@@ -86,3 +115,4 @@ live.addEventListener('click', () => {
 document.querySelector('#zone').textContent = zone;
 localize(main);
 keepUpToDate();
+if (main.dataset.refreshMs) keepCounting();

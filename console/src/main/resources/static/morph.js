@@ -4,7 +4,7 @@
 // A list does not move while the reader aims at an entry or reads one.
 export const HELD = '[data-steady]:has(a:hover, :focus-visible, details[open])';
 // One slow answer does not empty a card.
-export const LATE = '.card:has([data-late])';
+export const LATE = ':is(.card, [data-whole]):has([data-late])';
 
 export function morph(shown, fresh) {
   if (shown.isEqualNode(fresh)) return;

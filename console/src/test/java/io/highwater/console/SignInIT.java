@@ -3,6 +3,9 @@ package io.highwater.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -14,15 +17,18 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.highwater.console.audit.Audit;
 import java.io.IOException;
 import java.net.HttpCookie;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -32,16 +38,18 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// The console with tokens, over HTTP. One small server stands in for the issuer and for the order service.
+/// The console with tokens, over HTTP. One small server stands in for the issuer, two services and the relay.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SignInIT {
     private final HttpClient http = HttpClient.newHttpClient();
     private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
     private RSAKey key;
     private HttpServer others;
+    private ServerSocket noBroker;
     private ConfigurableApplicationContext console;
 
     @BeforeAll
@@ -55,17 +63,27 @@ class SignInIT {
             answer(call, 409, "{\"detail\": \"not <now>\"}");
         });
         others.start();
+        noBroker = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         console = SpringApplication.run(
                 ConsoleApplication.class,
                 "--server.port=0",
                 "--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=" + url + "/keys",
+                "--highwater.bootstrap-servers=127.0.0.1:" + noBroker.getLocalPort(),
+                "--highwater.console.inventory-service=" + url + "/inventory",
+                "--highwater.console.payment-service=",
+                "--highwater.console.saga-orchestrator=",
+                "--highwater.console.notification-service=",
+                "--highwater.console.notification-dead-letter-worker=",
+                "--highwater.console.order-insights=",
+                "--highwater.console.outbox-relay=" + url,
                 "--highwater.console.order-service=" + url);
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws IOException {
         console.close();
         others.stop(0);
+        noBroker.close();
         http.close();
     }
 
@@ -91,7 +109,72 @@ class SignInIT {
         assertThat(answer.statusCode()).isEqualTo(303);
         assertThat(answer.headers().firstValue("Location")).hasValue(location);
         assertThat(answer.headers().allValues("Set-Cookie"))
-                .containsExactly("highwater_token=" + token + "; Path=/; HttpOnly; SameSite=Lax");
+                .singleElement()
+                .asString()
+                .matches("highwater_token=[\\w-]{43}; Path=/; HttpOnly; SameSite=Lax");
+    }
+
+    @Test
+    void theCookieStandsForTheTokenUntilTheSignOutAndIsNoTokenItself() throws Exception {
+        String token = token("olga", "operator");
+        String cookie = HttpCookie.parse(send(post("/sign-in", "token=" + token))
+                        .headers()
+                        .firstValue("Set-Cookie")
+                        .orElseThrow())
+                .getFirst()
+                .getValue();
+
+        send(request("/orders").header("Cookie", "highwater_token=" + cookie));
+        assertThat(calls.poll(10, TimeUnit.SECONDS)).endsWith("Bearer " + token);
+        assertThat(send(request("/orders").header("Authorization", "Bearer " + cookie))
+                        .statusCode())
+                .isEqualTo(401);
+
+        send(post("/sign-out", "").header("Cookie", "highwater_token=" + cookie));
+        assertThat(send(request("/orders").header("Cookie", "highwater_token=" + cookie))
+                        .body())
+                .contains("Your sign-in has ended");
+    }
+
+    @Test
+    void anActionIsLoggedBeforeItIsSentAndWithoutAnAnswerItsResultIsUnknown() throws Exception {
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        ((Logger) LoggerFactory.getLogger(Audit.class)).addAppender(log);
+        var loggedAtArrival = new CompletableFuture<Integer>();
+        others.createContext("/actuator/relay/orders", call -> {
+            loggedAtArrival.complete(log.list.size());
+            call.close();
+        });
+
+        var page = send(post("/relay/sources/orders/pause", "reason=maintenance")
+                .header("Authorization", "Bearer " + token("olga", "operator")));
+
+        assertThat(page.statusCode()).isEqualTo(504);
+        assertThat(page.body()).contains("The result is unknown");
+        assertThat(loggedAtArrival).isCompletedWithValue(1);
+        assertThat(log.list)
+                .extracting(line -> line.getKeyValuePairs().toString())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("olga", "maintenance", "STARTED"),
+                        second -> assertThat(second).contains("olga", "maintenance", "UNKNOWN"));
+    }
+
+    @Test
+    void theDiagnosisAsksForHealthWithTheTokenWithoutWhichItHasNoDetails() throws Exception {
+        String bearer = "Bearer " + token("olga", "operator");
+        others.createContext(
+                "/inventory/actuator/health",
+                call -> answer(
+                        call,
+                        503,
+                        bearer.equals(call.getRequestHeaders().getFirst("Authorization"))
+                                ? "{\"status\": \"DOWN\", \"components\": {\"db\": {\"status\": \"DOWN\"}}}"
+                                : "{\"status\": \"DOWN\"}"));
+
+        var map = send(request("/").header("Authorization", bearer));
+
+        assertThat(map.body()).contains("data-stop=\"database\" data-stop-name=\"inventory\"");
     }
 
     @Test

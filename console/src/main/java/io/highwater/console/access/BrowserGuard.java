@@ -1,39 +1,36 @@
 package io.highwater.console.access;
 
 import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.rest.BrowserRules;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Keeps other sites out. Any page that the operator visits can send a form to localhost, or point its own name there.
+/// Keeps other sites out. It replaces the services' filter of this name: a browser sends the console's cookie by
+/// itself, so the [BrowserRules] apply with tokens too.
 ///
 /// It stands before Spring Security, which a platform without tokens leaves out.
 @Component
 @Order(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1)
 final class BrowserGuard extends OncePerRequestFilter {
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
             + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    private final boolean needsTokens;
-    private final Set<String> hosts;
+    private final BrowserRules rules;
 
+    /// With tokens any name will do, because a foreign name does not get the cookie.
     BrowserGuard(Optional<JwtDecoder> tokens, ConsoleSettings settings) {
-        this.needsTokens = tokens.isPresent();
-        this.hosts = settings.hosts();
+        rules = new BrowserRules(tokens.isPresent() ? Set.of(BrowserRules.ANY) : settings.hosts(), Set.of());
     }
 
     @Override
@@ -48,30 +45,16 @@ final class BrowserGuard extends OncePerRequestFilter {
         response.setHeader("Content-Security-Policy", POLICY);
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Referrer-Policy", "same-origin");
-        if (!isOwnHost(request.getServerName().toLowerCase(Locale.ROOT))) {
+        // Only its name can be held against a request that reads.
+        if (rules.refusal("GET", request::getHeader).isPresent()) {
             refuse(
                     response,
                     "The console does not answer to this name. Use localhost, or set highwater.console.hosts.");
-        } else if (!Set.of("GET", "HEAD").contains(request.getMethod()) && isFromElsewhere(request)) {
+        } else if (rules.refusal(request.getMethod(), request::getHeader).isPresent()) {
             refuse(response, "The console takes actions only from its own pages.");
         } else {
             chain.doFilter(request, response);
         }
-    }
-
-    /// With tokens any name will do, because a foreign name does not get the cookie.
-    private boolean isOwnHost(String host) {
-        return needsTokens || LOOPBACK.matcher(host).matches() || hosts.contains(host);
-    }
-
-    /// Browsers send at least one of these headers with a form, and pages cannot change them.
-    private static boolean isFromElsewhere(HttpServletRequest request) {
-        String site = request.getHeader("Sec-Fetch-Site");
-        if (site != null) {
-            return !site.equals("same-origin");
-        }
-        String origin = request.getHeader(HttpHeaders.ORIGIN);
-        return origin != null && !origin.endsWith("://" + request.getHeader(HttpHeaders.HOST));
     }
 
     private static void refuse(HttpServletResponse response, String reason) throws IOException {

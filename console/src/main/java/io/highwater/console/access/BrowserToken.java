@@ -10,7 +10,8 @@ import org.springframework.security.web.servlet.util.matcher.PathPatternRequestM
 import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.web.util.WebUtils;
 
-/// Where a request has its token: in the form to sign in, then in a cookie. A gateway or a script sends the header.
+/// Where a request has its token: in the form to sign in, then behind the id in a cookie.
+/// A gateway or a script sends the header.
 final class BrowserToken {
     static final String COOKIE = "highwater_token";
     static final RequestMatcher SIGN_IN = PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-in");
@@ -20,8 +21,8 @@ final class BrowserToken {
     private BrowserToken() {}
 
     /// Null when there is none.
-    static @Nullable String of(HttpServletRequest request) {
-        String token = SIGN_IN.matches(request) ? pasted(request) : kept(request);
+    static @Nullable String of(HttpServletRequest request, SignIns signIns) {
+        String token = SIGN_IN.matches(request) ? pasted(request) : kept(request, signIns);
         return token.isEmpty() ? null : token;
     }
 
@@ -30,8 +31,15 @@ final class BrowserToken {
         return Objects.toString(request.getParameter("token"), "").replaceAll("\\s", "");
     }
 
-    private static String kept(HttpServletRequest request) {
+    /// "" when there is none.
+    static String cookie(HttpServletRequest request) {
         var cookie = WebUtils.getCookie(request, COOKIE);
-        return Objects.toString(HEADER.resolve(request), cookie == null ? "" : cookie.getValue());
+        return cookie == null ? "" : cookie.getValue();
+    }
+
+    /// A cookie that is no known id is checked as a token, like any other text that a client sends.
+    private static String kept(HttpServletRequest request, SignIns signIns) {
+        String cookie = cookie(request);
+        return Objects.toString(HEADER.resolve(request), signIns.tokenOf(cookie).orElse(cookie));
     }
 }

@@ -21,7 +21,7 @@ import org.springframework.security.web.servlet.util.matcher.PathPatternRequestM
 import org.springframework.web.servlet.ViewResolver;
 
 /// On a platform with tokens, every page needs one with the scope `operator`. The console is a resource server with
-/// the settings of the services. It has no sessions: each request brings its token.
+/// the settings of the services. The token of each request is checked anew.
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnlyWithTokens.class)
 class SecurityConfiguration {
@@ -36,19 +36,21 @@ class SecurityConfiguration {
 
     @Bean
     @Order(2)
-    SecurityFilterChain pages(HttpSecurity http, JwtDecoder tokens, @Qualifier("viewResolver") ViewResolver views) {
+    SecurityFilterChain pages(
+            HttpSecurity http, JwtDecoder tokens, SignIns signIns, @Qualifier("viewResolver") ViewResolver views) {
         var form = new SignInForm(views);
         return http.authorizeHttpRequests(routes -> routes.dispatcherTypeMatchers(DispatcherType.ERROR)
                         .permitAll()
                         .anyRequest()
                         .hasAuthority("SCOPE_operator"))
-                .oauth2ResourceServer(server -> server.bearerTokenResolver(BrowserToken::of)
+                .oauth2ResourceServer(server -> server.bearerTokenResolver(request -> BrowserToken.of(request, signIns))
                         .jwt(jwt -> jwt.decoder(token -> decode(tokens, token)))
                         .withObjectPostProcessor(form))
                 .exceptionHandling(
                         errors -> errors.authenticationEntryPoint(form).accessDeniedHandler(form))
                 .logout(logout -> logout.logoutRequestMatcher(
                                 PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-out"))
+                        .addLogoutHandler((request, _, _) -> signIns.end(BrowserToken.cookie(request)))
                         .deleteCookies(BrowserToken.COOKIE)
                         .logoutSuccessHandler(
                                 (_, response, _) -> response.sendRedirect("/", HttpStatus.SEE_OTHER.value())))

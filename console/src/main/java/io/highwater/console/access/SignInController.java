@@ -13,13 +13,20 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Keeps an operator's token, which Spring Security has accepted, in a cookie that scripts and other sites cannot use.
+/// Keeps an operator's token, which Spring Security has accepted. Its id goes into a cookie that scripts and other
+/// sites cannot use.
 @Controller
 final class SignInController {
-    /// Browsers drop a larger cookie without a word.
+    /// It must fit into the headers of a call of a service.
     private static final int MAX_TOKEN_CHARS = 4_000;
 
     private static final Pattern OWN_PAGE = Pattern.compile("/\\w[\\w/?&=%.+*:-]*");
+
+    private final SignIns signIns;
+
+    SignInController(SignIns signIns) {
+        this.signIns = signIns;
+    }
 
     @GetMapping("/sign-in")
     String start() {
@@ -38,7 +45,7 @@ final class SignInController {
             return new ModelAndView(
                     "sign-in", Map.of("problem", problem, "target", target, "operator", false), HttpStatus.BAD_REQUEST);
         }
-        var cookie = ResponseCookie.from(BrowserToken.COOKIE, operator.token())
+        var cookie = ResponseCookie.from(BrowserToken.COOKIE, signIns.begin(operator.token()))
                 .path("/")
                 .httpOnly(true)
                 .sameSite("Lax")

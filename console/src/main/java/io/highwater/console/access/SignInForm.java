@@ -45,7 +45,10 @@ final class SignInForm
                         request,
                         response,
                         HttpStatus.UNAUTHORIZED,
-                        "The token is malformed, has expired, or is not for this platform.");
+                        BrowserToken.SIGN_IN.matches(request)
+                                        || BrowserToken.cookie(request).isEmpty()
+                                ? "The token is malformed, has expired, or is not for this platform."
+                                : "Your sign-in has ended: its token has expired, or the console was restarted.");
             default -> show(request, response, HttpStatus.UNAUTHORIZED, "");
         }
     }

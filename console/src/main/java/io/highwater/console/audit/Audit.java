@@ -14,9 +14,13 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,12 +29,16 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes every action to the log and to the topic `console_audit`.
+/// Writes every action to the log and to the topic `console_audit`: once before it begins, and again with its outcome.
 @Component
 public final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final String TOPIC = "console_audit";
     private static final int ATTEMPTS = 20;
+
+    /// Short, because the action may be the one that brings the cluster back.
+    private static final long WAIT_FOR_TOPIC_MS = 2_000;
+
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Thread::startVirtualThread);
 
@@ -40,7 +48,20 @@ public final class Audit {
     private final Readings readings;
 
     /// One action.
-    public record Entry(Instant at, String who, String action, String reason) {}
+    ///
+    /// @param outcome `STARTED`, then `DONE`, `REFUSED`, `FAILED` or `UNKNOWN`
+    /// @param detail  why it is not done, or ""
+    public record Entry(
+            String id, Instant at, String who, String action, String reason, String outcome, String detail) {
+        /// It still runs, or the console has ended meanwhile.
+        public boolean isOpen() {
+            return outcome.equals("STARTED");
+        }
+
+        Entry ended(String how, String why) {
+            return new Entry(id, at, who, action, reason, how, why);
+        }
+    }
 
     Audit(Clients clients, Topics topics, Records records, Readings readings) {
         this.clients = clients;
@@ -49,33 +70,81 @@ public final class Audit {
         this.readings = readings;
     }
 
-    /// Does not wait for the cluster: the action may be the one that brings it back.
-    public void record(Operator operator, String action, Reason reason) {
-        LOG.atInfo()
-                .addKeyValue("operator", operator.name())
-                .addKeyValue("reason", reason.text())
-                .log("{}", action);
-        readings.forget();
-        byte[] value = JsonMapper.shared()
-                .writeValueAsBytes(Map.of("operator", operator.name(), "action", action, "reason", reason.text()));
-        var record = new ProducerRecord<>(
-                TOPIC, 0, System.currentTimeMillis(), operator.name().getBytes(UTF_8), value);
-        Thread.startVirtualThread(() -> publish(record, 1));
+    /// Records the action, does the work, and records how that went. What the work throws is passed on.
+    public <T> T call(Operator operator, String action, Reason reason, Supplier<T> work) {
+        var entry = new Entry(
+                UUID.randomUUID().toString(), Instant.now(), operator.name(), action, reason.text(), "STARTED", "");
+        write(entry)
+                .completeOnTimeout(false, WAIT_FOR_TOPIC_MS, TimeUnit.MILLISECONDS)
+                .join();
+        Entry end = entry.ended("UNKNOWN", "The console failed. Its log has the cause.");
+        try {
+            T result = work.get();
+            end = entry.ended("DONE", "");
+            return result;
+        } catch (ProblemException e) {
+            end = entry.ended(outcome(e), String.valueOf(e.getMessage()));
+            throw e;
+        } finally {
+            readings.forget();
+            var _ = write(end);
+        }
     }
 
-    /// Newest first. After an outage the topic may have an entry late, or twice.
+    /// As [#call], for work without a result.
+    public void run(Operator operator, String action, Reason reason, Runnable work) {
+        call(operator, action, reason, () -> {
+            work.run();
+            return action;
+        });
+    }
+
+    /// Newest first. After an outage the topic may have a record late, or twice.
     public List<Entry> latest() {
         return records.read(topics.partitionsOf(List.of(TOPIC)), Start.END).messages().stream()
                 .map(Audit::entry)
-                .distinct()
+                .collect(Collectors.toMap(Entry::id, entry -> entry, (one, other) -> one.isOpen() ? other : one))
+                .values()
+                .stream()
                 .sorted(Comparator.comparing(Entry::at).reversed())
                 .toList();
     }
 
-    private void publish(ProducerRecord<byte[], byte[]> record, int attempt) {
+    private static String outcome(ProblemException problem) {
+        if (problem.isUnknownResult()) {
+            return "UNKNOWN";
+        }
+        return problem.status().is4xxClientError() ? "REFUSED" : "FAILED";
+    }
+
+    /// The log has the entry on return. The answer says whether the first attempt has reached the topic.
+    private CompletableFuture<Boolean> write(Entry entry) {
+        var note = new TreeMap<>(Map.of(
+                "id", entry.id,
+                "operator", entry.who,
+                "reason", entry.reason,
+                "outcome", entry.outcome,
+                "detail", entry.detail));
+        var line = LOG.atInfo();
+        for (var field : note.entrySet()) {
+            line = line.addKeyValue(field.getKey(), field.getValue());
+        }
+        line.log("{}", entry.action);
+        note.put("action", entry.action);
+        var record = new ProducerRecord<>(
+                TOPIC,
+                0,
+                entry.at.toEpochMilli(),
+                entry.who.getBytes(UTF_8),
+                JsonMapper.shared().writeValueAsBytes(note));
+        return CompletableFuture.supplyAsync(() -> publish(record, 1), Thread::startVirtualThread);
+    }
+
+    private boolean publish(ProducerRecord<byte[], byte[]> record, int attempt) {
         try {
             clients.createAuditTopic(TOPIC);
             clients.producer(producer -> producer.send(record).get());
+            return true;
         } catch (ProblemException e) {
             if (attempt < ATTEMPTS) {
                 LATER.execute(() -> publish(record, attempt + 1));
@@ -84,19 +153,26 @@ public final class Audit {
                         .addKeyValue("error", e.getMessage())
                         .log("an action is in this log only, not in {}", TOPIC);
             }
+            return false;
         }
     }
 
+    /// A record without an id and an outcome stands for a whole action that was done.
     private static Entry entry(Message message) {
+        String who = message.key().text();
         try {
             JsonNode note = JsonMapper.shared().readTree(message.payload().text());
             return new Entry(
+                    note.path("id").asString(message.place()),
                     message.at(),
-                    message.key().text(),
+                    who,
                     note.path("action").asString(""),
-                    note.path("reason").asString(""));
+                    note.path("reason").asString(""),
+                    note.path("outcome").asString("DONE"),
+                    note.path("detail").asString(""));
         } catch (JacksonException _) {
-            return new Entry(message.at(), message.key().text(), "Unreadable record " + message.place(), "");
+            return new Entry(
+                    message.place(), message.at(), who, "Unreadable record " + message.place(), "", "UNKNOWN", "");
         }
     }
 }

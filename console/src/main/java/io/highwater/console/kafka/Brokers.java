@@ -52,6 +52,12 @@ public final class Brokers {
         });
     }
 
+    /// The node that leads the metadata quorum. What DescribeCluster calls the controller is any broker.
+    public String controller() {
+        return clients.admin(admin ->
+                "node " + admin.describeMetadataQuorum().quorumInfo().get().leaderId());
+    }
+
     /// A cluster that has lost its quorum goes on listing its dead brokers as leaders, so each one is asked.
     private static Map<Integer, Node> answering(Admin admin, Collection<Node> nodes) {
         var pings = nodes.stream().map(node -> ping(admin, node)).toList();

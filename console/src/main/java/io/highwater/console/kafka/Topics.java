@@ -81,6 +81,24 @@ public final class Topics {
         return ranges;
     }
 
+    /// What the leaders' logs take on disk, in bytes, by topic.
+    public Map<String, Long> bytes(List<Partition> partitions) {
+        var leaders = partitions.stream()
+                .filter(Partition::hasLeader)
+                .collect(Collectors.toMap(Partition::id, Partition::leader));
+        var bytes = new HashMap<String, Long>();
+        clients.admin(admin -> admin.describeLogDirs(Set.copyOf(leaders.values()))
+                        .allDescriptions()
+                        .get())
+                .forEach((broker, folders) -> folders.values().stream()
+                        .flatMap(folder -> folder.replicaInfos().entrySet().stream())
+                        .filter(log -> broker.equals(leaders.get(log.getKey()))
+                                && !log.getValue().isFuture())
+                        .forEach(log ->
+                                bytes.merge(log.getKey().topic(), log.getValue().size(), Long::sum)));
+        return bytes;
+    }
+
     /// The last stable offsets.
     public Map<TopicPartition, Long> ends(List<Partition> partitions) {
         return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);

@@ -28,6 +28,18 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(HttpStatus.CONFLICT, message);
     }
 
+    /// An action was sent, and no answer tells whether it has happened.
+    public static ProblemException unknownResult(String cause) {
+        return new ProblemException(
+                HttpStatus.GATEWAY_TIMEOUT,
+                cause + " The result is unknown: the action may have happened, or may still happen."
+                        + " Look before you repeat it.");
+    }
+
+    public boolean isUnknownResult() {
+        return status.isSameCodeAs(HttpStatus.GATEWAY_TIMEOUT);
+    }
+
     public HttpStatusCode status() {
         return status;
     }

@@ -18,12 +18,27 @@ public record Order(
         List<Line> lines,
         Instant placedAt,
         @Nullable String trackingNumber,
+        @Nullable Cancellation cancellation,
         List<Change> history) {
+    public static final List<String> STATUSES =
+            List.of("PENDING", "CONFIRMED", "SHIPPED", "REJECTED", "RETURNING", "RETURNED", "RETURN_REJECTED");
+
+    /// What became of the wish to cancel it.
+    public record Cancellation(String outcome) {}
+
     /// One article.
     public record Line(String sku, int quantity) {}
 
     /// When it reached a status.
     public record Change(String status, Instant at) {}
+
+    public boolean isPending() {
+        return status.equals("PENDING");
+    }
+
+    public boolean isCancellable() {
+        return isPending() && cancellation == null;
+    }
 
     public boolean isShipped() {
         return status.equals("SHIPPED");

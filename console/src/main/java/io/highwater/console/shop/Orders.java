@@ -20,10 +20,17 @@ public interface Orders {
     /// What a customer orders.
     record NewOrder(String userId, List<Order.Line> lines) {}
 
+    /// Why an order is cancelled or returned, in at most 500 characters.
+    record Wish(String reason) {}
+
     /// @param userId "" for all users
     /// @param cursor "" for the newest
     @GetExchange
     Page list(Operator operator, @RequestParam String userId, @RequestParam String cursor, @RequestParam int limit);
+
+    /// Of all users.
+    @GetExchange
+    Page inStatus(Operator operator, @RequestParam String status, @RequestParam String cursor, @RequestParam int limit);
 
     @GetExchange("/{id}")
     Order get(Operator operator, @PathVariable UUID id);
@@ -36,6 +43,9 @@ public interface Orders {
         return place(operator, new NewOrder(userId, List.of(new Order.Line(sku, 1))));
     }
 
+    @PostExchange("/{id}/cancel")
+    Order cancel(Operator operator, @PathVariable UUID id, @RequestBody Wish wish);
+
     @PostExchange("/{id}/return")
-    Order sendBack(Operator operator, @PathVariable UUID id);
+    Order sendBack(Operator operator, @PathVariable UUID id, @RequestBody Wish wish);
 }

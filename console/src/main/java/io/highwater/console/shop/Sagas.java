@@ -2,6 +2,8 @@ package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,6 +21,7 @@ import org.springframework.web.service.annotation.PostExchange;
 @Component
 public final class Sagas {
     private static final int MOST = 10;
+    private static final int PAGE = 20;
 
     private final Api api;
 
@@ -37,9 +40,14 @@ public final class Sagas {
         Saga act(Operator operator, @PathVariable UUID id, @PathVariable String action, @RequestBody Decision decision);
     }
 
-    record Page(List<Item> items, @Nullable String nextCursor) {}
+    /// Newest first.
+    public record Page(List<Item> items, @Nullable String nextCursor) {}
 
-    record Item(UUID sagaId) {}
+    /// A saga in a list.
+    ///
+    /// @param step that it waits for
+    public record Item(
+            UUID sagaId, String type, UUID orderId, String state, String step, String reason, Instant startedAt) {}
 
     record Decision(String operator, String reason, String step) {}
 
@@ -54,6 +62,18 @@ public final class Sagas {
     /// Oldest first: that of the order, then that of its return.
     public List<Saga> ofOrder(Operator operator, UUID orderId) {
         return find(operator, Map.of("orderId", orderId)).items.reversed();
+    }
+
+    public boolean existsFor(Operator operator, UUID orderId) {
+        return !api.find(operator, Map.of("orderId", orderId), 1).items.isEmpty();
+    }
+
+    /// @param state  "" for all
+    /// @param cursor "" for the newest
+    public Page list(Operator operator, String state, String cursor) {
+        var filter = new HashMap<>(Map.of("state", state, "cursor", cursor));
+        filter.values().removeIf(String::isEmpty);
+        return api.find(operator, filter, PAGE);
     }
 
     public Found ofTrace(Operator operator, String traceId) {

@@ -3,14 +3,18 @@ package io.highwater.console.shop;
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.settings.ConsoleSettings;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
@@ -45,6 +49,16 @@ class ServiceClients {
         return client(Notifications.Api.class, "notification-service", settings.notificationService());
     }
 
+    @Bean
+    Relay outboxRelay(ConsoleSettings settings) {
+        return client(Relay.class, "outbox-relay", settings.outboxRelay());
+    }
+
+    @Bean
+    Insights orderInsights(ConsoleSettings settings) {
+        return client(Insights.class, "order-insights", settings.orderInsights());
+    }
+
     private static <T> T client(Class<T> api, String service, String url) {
         var connections = new SimpleClientHttpRequestFactory();
         connections.setConnectTimeout(CONNECT_TIMEOUT);
@@ -74,17 +88,33 @@ class ServiceClients {
 
         @Override
         public <T> T exchangeForBody(HttpRequestValues request, ParameterizedTypeReference<T> type) {
-            try {
-                return Optional.ofNullable(super.exchangeForBody(request, type)).orElseThrow(this::silence);
-            } catch (RestClientResponseException e) {
-                throw new ProblemException(e.getStatusCode(), "%s answers: %s".formatted(service, detail(e)));
-            } catch (RestClientException _) {
-                throw silence();
-            }
+            return named(
+                    request,
+                    () -> Optional.ofNullable(super.exchangeForBody(request, type))
+                            .orElseThrow(() -> new RestClientException("the answer has no body")));
         }
 
-        private ProblemException silence() {
-            return ProblemException.unavailable(service + " does not answer.");
+        @Override
+        public void exchange(HttpRequestValues request) {
+            named(request, () -> super.exchangeForBodilessEntity(request));
+        }
+
+        /// An action has surely not happened only if the service has refused it, or was never reached.
+        private <T> T named(HttpRequestValues request, Supplier<T> call) {
+            boolean isAction = !HttpMethod.GET.equals(request.getHttpMethod());
+            try {
+                return call.get();
+            } catch (RestClientResponseException e) {
+                String answer = "%s answers: %s".formatted(service, detail(e));
+                throw isAction && e.getStatusCode().is5xxServerError()
+                        ? ProblemException.unknownResult(answer.endsWith(".") ? answer : answer + ".")
+                        : new ProblemException(e.getStatusCode(), answer);
+            } catch (RestClientException e) {
+                boolean isUnreached = e.contains(ConnectException.class) || e.contains(UnknownHostException.class);
+                throw isAction && !isUnreached
+                        ? ProblemException.unknownResult(service + " has not answered.")
+                        : ProblemException.unavailable(service + " does not answer.");
+            }
         }
 
         private static String detail(RestClientResponseException refusal) {

@@ -18,7 +18,8 @@ import org.springframework.web.servlet.ModelAndView;
 final class ErrorPages implements ErrorViewResolver {
     @ExceptionHandler
     ModelAndView known(ProblemException e) {
-        return page(e.status(), String.valueOf(e.getMessage()));
+        String problem = String.valueOf(e.getMessage());
+        return e.isUnknownResult() ? page(e.status(), "Result unknown", problem) : page(e.status(), problem);
     }
 
     @ExceptionHandler
@@ -47,6 +48,10 @@ final class ErrorPages implements ErrorViewResolver {
 
     private static ModelAndView page(HttpStatusCode status, String problem) {
         String heading = status instanceof HttpStatus known ? known.getReasonPhrase() : "Error";
+        return page(status, heading, problem);
+    }
+
+    private static ModelAndView page(HttpStatusCode status, String heading, String problem) {
         return new ModelAndView("failure", Map.of("heading", heading, "problem", problem), status);
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.springframework.web.util.HtmlUtils;
 
 /// How values are written in templates.
-final class Formats {
+public final class Formats {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -25,6 +25,7 @@ final class Formats {
             "time", lambda(Formats::time),
             "words", lambda(code -> code.replace('_', ' ').toLowerCase(Locale.ROOT)),
             "money", lambda(cents -> new BigDecimal(cents).movePointLeft(2).toPlainString()),
+            "inUnits", lambda(bytes -> size(Long.parseLong(bytes))),
             "parameter", lambda(text -> URLEncoder.encode(HtmlUtils.htmlUnescape(text), UTF_8)));
 
     private Formats() {}
@@ -33,7 +34,20 @@ final class Formats {
         return value instanceof Duration duration ? duration(duration) : String.valueOf(value);
     }
 
-    private static String duration(Duration time) {
+    public static String size(long bytes) {
+        if (bytes < 1024) {
+            return bytes + " B";
+        }
+        int power = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
+        return "%s %siB".formatted(decimal((double) bytes / (1L << (10 * power))), "KMGTPE".charAt(power - 1));
+    }
+
+    /// With one digit after the point, unless that is 0.
+    public static String decimal(double number) {
+        return String.format(Locale.ROOT, "%.1f", number).replace(".0", "");
+    }
+
+    public static String duration(Duration time) {
         if (!time.isPositive()) {
             return "0 s";
         }
@@ -41,11 +55,18 @@ final class Formats {
             return time.toMillis() + " ms";
         }
         if (time.toMinutes() < 2) {
-            return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
+            return decimal(time.toMillis() / 1e3) + " s";
         }
-        return time.toHours() < 2
-                ? "%s min %s s".formatted(time.toMinutes(), time.toSecondsPart())
-                : "%s h %s min".formatted(time.toHours(), time.toMinutesPart());
+        if (time.toHours() < 2) {
+            return both(time.toMinutes(), "min", time.toSecondsPart(), "s");
+        }
+        return time.toDays() < 2
+                ? both(time.toHours(), "h", time.toMinutesPart(), "min")
+                : both(time.toDays(), "d", time.toHoursPart(), "h");
+    }
+
+    private static String both(long large, String largeUnit, int small, String smallUnit) {
+        return large + " " + largeUnit + (small == 0 ? "" : " " + small + " " + smallUnit);
     }
 
     /// The page's script writes the reader's time in the same width, so nothing moves.

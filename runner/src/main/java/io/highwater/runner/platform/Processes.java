@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -99,9 +100,10 @@ final class Processes {
         int port = ports.of(Ports.CONSOLE);
         Addresses services = Addresses.local(ports);
         Map<String, String> environment = environment(port);
-        environment.put("HIGHWATER_CONSOLE_ORDER_SERVICE", services.of(Ports.ORDER));
-        environment.put("HIGHWATER_CONSOLE_SAGA_ORCHESTRATOR", services.of(Ports.SAGA));
-        environment.put("HIGHWATER_CONSOLE_NOTIFICATION_SERVICE", services.of(Ports.NOTIFICATION));
+        for (ProcessSpec service : services()) {
+            String setting = service.name().replace('-', '_').toUpperCase(Locale.ROOT);
+            environment.put("HIGHWATER_CONSOLE_" + setting, services.of(service.name()));
+        }
         // Every process works in that folder.
         environment.put("HIGHWATER_CONSOLE_RUN_DIRECTORY", ".");
         return new ProcessSpec(

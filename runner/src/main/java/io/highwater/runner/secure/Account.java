@@ -108,9 +108,9 @@ record Account(String process, String role, List<String> reads, List<String> dec
     private List<AclBinding> ofConsole() {
         var acls = new ArrayList<>(onTopic("*", AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
         acls.add(allow(new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL), AclOperation.DESCRIBE));
-        acls.add(allow(
-                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
-                AclOperation.DESCRIBE_CONFIGS));
+        var cluster = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
+        acls.add(allow(cluster, AclOperation.DESCRIBE));
+        acls.add(allow(cluster, AclOperation.DESCRIBE_CONFIGS));
         for (String audit : List.of("console_audit", DeadLetterTopics.AUDIT)) {
             acls.addAll(onTopic(audit, AclOperation.CREATE, AclOperation.WRITE));
         }

@@ -1,5 +1,8 @@
 package io.highwater.console.kafka.group;
 
+import io.highwater.kafka.Scan.Range;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +46,17 @@ record Commits(GroupListing group, Map<TopicPartition, Long> offsets, Map<TopicP
                         "Its offsets cannot be read: "
                                 + NestedExceptionUtils.getMostSpecificCause(error)
                                         .getMessage()));
+    }
+
+    /// With the log start offset for each partition of these topics that has no commit.
+    Commits orStarts(List<String> topics, Map<TopicPartition, Range> logs) {
+        var all = new HashMap<>(offsets);
+        logs.forEach((id, log) -> {
+            if (topics.contains(id.topic())) {
+                all.putIfAbsent(id, log.start());
+            }
+        });
+        return new Commits(group, all, lags, problem);
     }
 
     private static <T> Map<TopicPartition, Long> known(Map<TopicPartition, T> all, ToLongFunction<T> number) {

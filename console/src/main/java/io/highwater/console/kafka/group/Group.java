@@ -41,6 +41,16 @@ public record Group(GroupListing listing, List<Position> positions, String probl
         return listing.groupState().orElse(GroupState.UNKNOWN).name();
     }
 
+    /// With only the positions in one topic.
+    public Group in(String topic) {
+        return new Group(
+                listing,
+                positions.stream()
+                        .filter(position -> position.id.topic().equals(topic))
+                        .toList(),
+                problem);
+    }
+
     public long lag() {
         return positions.stream().mapToLong(Position::lag).sum();
     }

@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -65,6 +67,27 @@ public final class Groups {
         return new Lagging(Slice.of(behind, 1), all.size() - well - behind.size());
     }
 
+    /// The groups whose topics are known. Their partitions without a commit count from the log start offset, so a
+    /// group that has failed on its very first record lags too.
+    ///
+    /// @param subscriptions the topics of a group, by its name; none for a group that is not wanted
+    public List<Group> subscribedTo(Function<String, List<String>> subscriptions) {
+        return measure(
+                listings().stream()
+                        .filter(group -> !subscriptions.apply(group.groupId()).isEmpty())
+                        .limit(MAX_CHECKED)
+                        .toList(),
+                subscriptions);
+    }
+
+    /// The groups that have committed offsets of a topic, each with only these.
+    public List<Group> readersOf(String topic) {
+        return measure(listings().stream().limit(MAX_CHECKED).toList()).stream()
+                .map(group -> group.in(topic))
+                .filter(group -> !group.positions().isEmpty())
+                .toList();
+    }
+
     public Group get(String name) {
         return measure(List.of(listing(name))).getFirst();
     }
@@ -87,6 +110,10 @@ public final class Groups {
     }
 
     private List<Group> measure(List<GroupListing> groups) {
+        return measure(groups, _ -> List.of());
+    }
+
+    private List<Group> measure(List<GroupListing> groups, Function<String, List<String>> subscriptions) {
         List<Commits> all = clients.admin(admin -> {
             var asked = groups.stream().map(group -> Commits.of(admin, group)).toList();
             return asked.stream().map(CompletableFuture::join).toList();
@@ -94,14 +121,20 @@ public final class Groups {
         var ids = all.stream()
                 .flatMap(commits -> commits.offsets().keySet().stream())
                 .collect(Collectors.toSet());
-        var partitions =
-                topics.partitionsOf(ids.stream().map(TopicPartition::topic).collect(Collectors.toSet())).stream()
-                        .filter(partition -> ids.contains(partition.id()))
-                        .toList();
+        var subscribed = groups.stream()
+                .flatMap(group -> subscriptions.apply(group.groupId()).stream())
+                .collect(Collectors.toSet());
+        var names = Stream.concat(subscribed.stream(), ids.stream().map(TopicPartition::topic));
+        var partitions = topics.partitionsOf(names.distinct().toList()).stream()
+                .filter(partition -> ids.contains(partition.id())
+                        || subscribed.contains(partition.id().topic()))
+                .toList();
         var logs = topics.ranges(partitions, IsolationLevel.READ_UNCOMMITTED);
         var stableEnds = topics.ends(partitions);
         Instant deadline = Instant.now().plus(TIME_FOR_AGES);
         return all.stream()
+                .map(commits ->
+                        commits.orStarts(subscriptions.apply(commits.group().groupId()), logs))
                 .map(commits -> group(
                         commits, logs, ages(commits, stableEnds, Instant.now().isBefore(deadline) ? MAX_AGES : 0)))
                 .toList();

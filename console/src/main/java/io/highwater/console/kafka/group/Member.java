@@ -1,9 +1,13 @@
 package io.highwater.console.kafka.group;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -12,11 +16,14 @@ import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 
 /// A member of a group of any type.
 ///
-/// @param assigned its partitions; in a streams group its active tasks
-public record Member(String id, String clientId, String host, int assigned) {
+/// @param assigned its partitions, a line for each topic; in a streams group its active tasks
+public record Member(String id, String clientId, String host, List<String> assigned) {
+    private static final int MAX_NAMED = 24;
+
     /// Each type has its own request.
     static List<Member> of(Admin admin, GroupListing group) throws InterruptedException, ExecutionException {
         var ids = List.of(group.groupId());
@@ -38,7 +45,7 @@ public record Member(String id, String clientId, String host, int assigned) {
                 member.consumerId(),
                 member.clientId(),
                 member.host(),
-                member.assignment().topicPartitions().size());
+                byTopic(member.assignment().topicPartitions()));
     }
 
     private static Member of(ShareMemberDescription member) {
@@ -46,14 +53,32 @@ public record Member(String id, String clientId, String host, int assigned) {
                 member.consumerId(),
                 member.clientId(),
                 member.host(),
-                member.assignment().topicPartitions().size());
+                byTopic(member.assignment().topicPartitions()));
     }
 
     private static Member of(StreamsGroupMemberDescription member) {
-        int tasks = member.assignment().activeTasks().stream()
-                .mapToInt(task -> task.partitions().size())
-                .sum();
+        var tasks = member.assignment().activeTasks().stream()
+                .map(task -> line("subtopology " + task.subtopologyId(), task.partitions()))
+                .toList();
         return new Member(member.memberId(), member.clientId(), member.clientHost(), tasks);
+    }
+
+    private static List<String> byTopic(Set<TopicPartition> partitions) {
+        var numbers = new TreeMap<String, List<Integer>>();
+        partitions.forEach(id ->
+                numbers.computeIfAbsent(id.topic(), _ -> new ArrayList<>()).add(id.partition()));
+        return numbers.entrySet().stream()
+                .map(topic -> line(topic.getKey(), topic.getValue()))
+                .toList();
+    }
+
+    private static String line(String name, List<Integer> numbers) {
+        String more = numbers.size() > MAX_NAMED ? " and %s more".formatted(numbers.size() - MAX_NAMED) : "";
+        return numbers.stream()
+                .sorted()
+                .limit(MAX_NAMED)
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", name + ": ", more));
     }
 
     private static <T> T only(KafkaFuture<Map<String, T>> answer) throws InterruptedException, ExecutionException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -25,6 +26,8 @@ public record Message(
     private static final int MAX_VALUE_BYTES = 8_192;
     private static final int MAX_FIELD_BYTES = 512;
     private static final int MAX_HEADERS = 40;
+    private static final int PREVIEW_CHARS = 120;
+    private static final Pattern ORDER_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /// A header.
     public record Field(Payload name, Payload content) {
@@ -78,6 +81,19 @@ public record Message(
 
     public String type() {
         return header("ce_type");
+    }
+
+    /// The beginning of the value, on one line.
+    public String preview() {
+        String line = payload.text().replaceAll("\\s+", " ");
+        return line.substring(
+                0, line.offsetByCodePoints(0, Math.min(PREVIEW_CHARS, line.codePointCount(0, line.length()))));
+    }
+
+    /// The id of the order that it belongs to, or "".
+    public String orderId() {
+        String id = header("ce_correlationid");
+        return ORDER_ID.matcher(id).matches() ? id : "";
     }
 
     /// Why it is a dead letter, or "".

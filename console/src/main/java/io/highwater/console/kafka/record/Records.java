@@ -101,7 +101,7 @@ public final class Records {
                 : clients.consumer(consumer -> new Scan(consumer, patience).read(ranges, visitor));
     }
 
-    private Map<TopicPartition, Range> ranges(List<Partition> partitions, Start start) {
+    Map<TopicPartition, Range> ranges(List<Partition> partitions, Start start) {
         var ranges = topics.ranges(partitions, IsolationLevel.READ_COMMITTED);
         switch (start) {
             case Start.Before(long offset) ->

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/// The records that services could not handle and that have not been written back.
+/// The records that services could not handle and that have been neither written back nor discarded.
 @Component
 final class DeadLetters {
     private static final int MAX_PER_REDRIVE = 100;
@@ -42,46 +42,57 @@ final class DeadLetters {
     }
 
     Waiting all() {
-        return find(DeadLetterTopics.origins(topics.names()), "", SHOWN_PER_TOPIC);
+        return find(DeadLetterTopics.origins(topics.names()), "", Fate.REDRIVE, SHOWN_PER_TOPIC);
     }
 
     /// The dry run.
     ///
     /// @param text only letters with it in their type, id, key or cause
-    Waiting plan(String origin, String text) {
-        return find(existing(origin), text, MAX_PER_REDRIVE);
+    Waiting plan(String origin, String text, Fate fate) {
+        return find(existing(origin), text, fate, MAX_PER_REDRIVE);
     }
 
-    /// Writes back the letters of a dry run that still wait, and returns how many. It has the consumer to itself
-    /// meanwhile, so a second operator sees its notes.
-    int redrive(String origin, Set<String> places, Operator operator, Reason reason) {
-        var origins = existing(origin);
+    /// Writes back or discards the letters of a dry run that still wait, and returns how many.
+    int settle(String origin, Set<String> places, Fate fate, Operator operator, Reason reason) {
+        String action = "%s %s of the dead letters of %s".formatted(fate.label(), places.size(), origin);
+        return audit.call(operator, action, reason, () -> settleAll(existing(origin), places, fate, operator, reason));
+    }
+
+    /// It has the consumer to itself, so a second operator sees its notes.
+    private int settleAll(List<String> origins, Set<String> places, Fate fate, Operator operator, Reason reason) {
         clients.createAuditTopic(DeadLetterTopics.AUDIT);
-        var sent = new AtomicInteger();
-        try {
-            boolean isComplete = visit(origins, TO_ACT, letter -> {
-                if (places.contains(letter.place()) && !letter.staysForGood()) {
-                    clients.producer(producer -> {
-                        letter.writeBack(producer, operator.name(), reason.text());
-                        return sent.incrementAndGet();
-                    });
-                }
-                return sent.get() < places.size();
-            });
-            if (!isComplete) {
-                throw ProblemException.unavailable(
-                        "The time ran out after %s dead letters. The others still wait.".formatted(sent));
+        var done = new AtomicInteger();
+        boolean isComplete = visit(origins, TO_ACT, letter -> {
+            if (places.contains(letter.place()) && fate.isOpenTo(letter)) {
+                settleOne(letter, fate, operator, reason);
+                done.incrementAndGet();
             }
-        } finally {
-            if (sent.get() > 0) {
-                audit.record(operator, "Redrove %s of the dead letters of %s".formatted(sent, origin), reason);
-            }
+            return done.get() < places.size();
+        });
+        if (!isComplete) {
+            throw ProblemException.unavailable(
+                    "The time ran out after %s dead letters. The others still wait.".formatted(done));
         }
-        if (sent.get() == 0) {
+        if (done.get() == 0) {
             throw ProblemException.conflict(
-                    "These dead letters do not wait any more. Another operator may have redriven them.");
+                    "These dead letters do not wait any more. Another operator may have redriven or discarded them.");
         }
-        return sent.get();
+        return done.get();
+    }
+
+    private void settleOne(DeadLetter letter, Fate fate, Operator operator, Reason reason) {
+        try {
+            clients.producer(producer -> {
+                switch (fate) {
+                    case REDRIVE -> letter.writeBack(producer, operator.name(), reason.text());
+                    case DISCARD -> letter.discard(producer, operator.name(), reason.text());
+                }
+                return letter;
+            });
+        } catch (ProblemException e) {
+            // A record without an acknowledgement may be in the log.
+            throw e.status().is4xxClientError() ? e : ProblemException.unknownResult(String.valueOf(e.getMessage()));
+        }
     }
 
     private List<String> existing(String origin) {
@@ -89,11 +100,11 @@ final class DeadLetters {
                 List.of(topics.get(origin + DeadLetterTopics.SUFFIX).name()));
     }
 
-    private Waiting find(List<String> origins, String text, int shown) {
+    private Waiting find(List<String> origins, String text, Fate fate, int shown) {
         var piles = new TreeMap<String, Pile>();
         boolean isComplete = visit(origins, TO_LOOK, letter -> {
             if (letter.mentions(text)) {
-                piles.computeIfAbsent(letter.origin(), origin -> new Pile(origin, shown))
+                piles.computeIfAbsent(letter.origin(), origin -> new Pile(origin, fate, shown))
                         .add(letter);
             }
             return true;

@@ -7,23 +7,25 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// The dead letters of one topic: all are counted, and the first that can be written back are kept.
+/// The dead letters of one topic: all are counted, and the first that can have a fate are kept.
 final class Pile {
     private final String origin;
+    private final Fate fate;
     private final int most;
     private final NavigableSet<Message> first =
             new TreeSet<>(Comparator.comparingLong(Message::offset).thenComparingInt(Message::partition));
     private int count;
     private int staying;
 
-    Pile(String origin, int most) {
+    Pile(String origin, Fate fate, int most) {
+        this.fate = fate;
         this.origin = origin;
         this.most = most;
     }
 
     void add(DeadLetter letter) {
         count++;
-        if (letter.staysForGood()) {
+        if (!fate.isOpenTo(letter)) {
             staying++;
         } else if (first.size() < most
                 || letter.message().offset() <= first.last().offset()) {

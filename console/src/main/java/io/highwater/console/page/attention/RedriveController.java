@@ -13,7 +13,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Redrives dead letters and parked notifications. The form that asks for the reason is the dry run.
+/// Redrives or discards dead letters, and redrives parked notifications.
+/// The form that asks for the reason is the dry run.
 @Controller
 @RequestMapping("/attention")
 final class RedriveController {
@@ -28,18 +29,24 @@ final class RedriveController {
     }
 
     @GetMapping("/dead-letters")
-    ModelAndView tryLetters(@RequestParam String topic, @RequestParam(defaultValue = "") String text) {
+    ModelAndView tryLetters(
+            @RequestParam String topic,
+            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "REDRIVE") Fate fate) {
         return new ModelAndView(
-                "attention/dead-letters", Map.of("topic", topic, "text", text, "plan", letters.plan(topic, text)));
+                "attention/dead-letters",
+                Map.of("topic", topic, "text", text, "fate", fate, "plan", letters.plan(topic, text, fate)));
     }
 
     @PostMapping("/dead-letters")
-    String redriveLetters(
+    String settleLetters(
             Operator operator,
             @RequestParam String topic,
             @RequestParam(defaultValue = "") Set<String> place,
+            @RequestParam(defaultValue = "REDRIVE") Fate fate,
             @RequestParam String reason) {
-        return "redirect:/attention?redriven=" + letters.redrive(topic, place, operator, new Reason(reason));
+        int count = letters.settle(topic, place, fate, operator, new Reason(reason));
+        return "redirect:/attention?%s=%s".formatted(fate.isDiscard() ? "discarded" : "redriven", count);
     }
 
     @GetMapping("/notifications")
@@ -52,12 +59,9 @@ final class RedriveController {
     String redriveNotifications(
             Operator operator, @RequestParam(defaultValue = "") String orderId, @RequestParam String reason) {
         var why = new Reason(reason);
-        int count = notifications.redrive(operator, orderId, why.text()).selected();
-        audit.record(
-                operator,
-                "Redrove %s of the parked notifications%s"
-                        .formatted(count, orderId.isEmpty() ? "" : " of order " + orderId),
-                why);
+        String action = "Redrive the parked notifications" + (orderId.isEmpty() ? "" : " of order " + orderId);
+        int count = audit.call(operator, action, why, () -> notifications.redrive(operator, orderId, why.text()))
+                .selected();
         return "redirect:/attention?redriven=" + count;
     }
 }

@@ -45,8 +45,11 @@ final class SagaActionController {
             @RequestParam String reason) {
         var action = SagaAction.at(path);
         var why = new Reason(reason);
-        Saga saga = sagas.act(operator, id, action.path(), step, why.text());
-        audit.record(operator, "%s: %s of order %s".formatted(action.label(), step, saga.orderId()), why);
+        Saga saga = audit.call(
+                operator,
+                "%s: %s of saga %s".formatted(action.label(), step, id),
+                why,
+                () -> sagas.act(operator, id, action.path(), step, why.text()));
         return "redirect:/orders/" + saga.orderId();
     }
 }

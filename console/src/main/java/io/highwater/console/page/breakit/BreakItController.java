@@ -54,22 +54,23 @@ final class BreakItController {
             @PathVariable String name,
             @RequestParam long pid,
             @RequestParam(defaultValue = "false") boolean keepDown) {
-        processes.kill(name, pid, keepDown);
-        audit.record(operator, "Killed " + name + (keepDown ? " and kept it down" : ""), EXPERIMENT);
+        audit.run(
+                operator,
+                "Kill " + name + (keepDown ? " and keep it down" : ""),
+                EXPERIMENT,
+                () -> processes.kill(name, pid, keepDown));
         return BACK;
     }
 
     @PostMapping("/{name}/start")
     String start(Operator operator, @PathVariable String name) {
-        processes.start(name);
-        audit.record(operator, "Started " + name, EXPERIMENT);
+        audit.run(operator, "Start " + name, EXPERIMENT, () -> processes.start(name));
         return BACK;
     }
 
     @PostMapping("/order")
-    String order(Operator operator) {
-        orders.place(operator, "alice", "book");
-        readings.forget();
-        return BACK;
+    String order(Operator operator, @RequestParam(defaultValue = "false") boolean fromMap) {
+        audit.call(operator, "Order 1 × book for alice", EXPERIMENT, () -> orders.place(operator, "alice", "book"));
+        return fromMap ? "redirect:/" : BACK;
     }
 }

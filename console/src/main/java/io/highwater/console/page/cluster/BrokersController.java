@@ -7,6 +7,7 @@ import java.util.Map;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
 /// The brokers and their settings.
@@ -24,13 +25,19 @@ final class BrokersController {
 
     @GetMapping("/cluster")
     ModelAndView list() {
-        return new ModelAndView("cluster/brokers/list", "cluster", readings.start(brokers::describe, "cluster"));
+        return new ModelAndView(
+                "cluster/brokers/list",
+                Map.of(
+                        "cluster",
+                        readings.start(brokers::describe, "cluster"),
+                        "controller",
+                        readings.start(brokers::controller, "controller")));
     }
 
     @GetMapping("/cluster/brokers/{id}")
-    ModelAndView show(@PathVariable int id) {
-        var settings = readings.start(() -> configurations.ofBroker(id), "broker settings", id)
+    ModelAndView show(@PathVariable int id, @RequestParam(defaultValue = "") String q) {
+        var settings = readings.start(() -> configurations.ofBroker(id, q.strip()), "broker settings", id, q)
                 .required();
-        return new ModelAndView("cluster/brokers/broker", Map.of("id", id, "settings", settings));
+        return new ModelAndView("cluster/brokers/broker", Map.of("id", id, "q", q, "settings", settings));
     }
 }

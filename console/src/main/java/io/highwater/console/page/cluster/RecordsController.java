@@ -2,10 +2,13 @@ package io.highwater.console.page.cluster;
 
 import io.highwater.console.kafka.Partition;
 import io.highwater.console.kafka.Topics;
+import io.highwater.console.kafka.record.Query;
+import io.highwater.console.kafka.record.RecordSearch;
 import io.highwater.console.kafka.record.Records;
 import io.highwater.console.kafka.record.Start;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Readings;
+import io.highwater.console.web.Choice;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -14,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -30,17 +35,28 @@ import org.springframework.web.servlet.ModelAndView;
 final class RecordsController {
     private final Topics topics;
     private final Records records;
+    private final RecordSearch search;
     private final Readings readings;
 
-    RecordsController(Topics topics, Records records, Readings readings) {
+    /// The fields as they were filled in.
+    record Form(String partition, String offset, String time, String text, Query.Part part) {
+        List<Choice> parts() {
+            return Choice.among(Stream.of(Query.Part.values()).map(Enum::name).toList(), part.name());
+        }
+    }
+
+    RecordsController(Topics topics, Records records, RecordSearch search, Readings readings) {
+        this.search = search;
         this.topics = topics;
         this.records = records;
         this.readings = readings;
     }
 
-    /// Without `offset`, `time` and `before`, it shows the end.
+    /// Without `offset`, `time` and `before`, it shows the end, or searches from the beginning.
     ///
-    /// @param time on the clock of `zone`: `2026-01-31T08:00`
+    /// @param q      the text to search for, or ""
+    /// @param cursor where a search goes on
+    /// @param time   on the clock of `zone`: `2026-01-31T08:00`
     @GetMapping
     ModelAndView list(
             @PathVariable String topic,
@@ -48,7 +64,10 @@ final class RecordsController {
             @RequestParam Optional<Long> offset,
             @RequestParam Optional<Long> before,
             @RequestParam(defaultValue = "") String time,
-            @RequestParam(defaultValue = "UTC") String zone) {
+            @RequestParam(defaultValue = "UTC") String zone,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(defaultValue = "ANYWHERE") Query.Part in,
+            @RequestParam(defaultValue = "") String cursor) {
         var starts = new ArrayList<Start>();
         offset.map(RecordsController::valid).map(Start.At::new).ifPresent(starts::add);
         before.map(RecordsController::valid).map(Start.Before::new).ifPresent(starts::add);
@@ -58,35 +77,32 @@ final class RecordsController {
         if (starts.size() > 1) {
             throw ProblemException.invalid("Give either an offset or a time.");
         }
-        Start start = starts.isEmpty() ? Start.END : starts.getFirst();
-        var found = readings.start(
-                () -> records.read(
-                        partition
-                                .map(number -> List.of(partition(topic, number)))
-                                .orElseGet(() -> topics.get(topic).partitions()),
-                        start),
-                "records",
-                topic,
-                partition,
-                start);
-        var form = Map.of(
-                "partition",
+        Supplier<List<Partition>> chosen = () -> partition
+                .map(number -> List.of(partition(topic, number)))
+                .orElseGet(() -> topics.get(topic).partitions());
+        var form = new Form(
                 partition.map(String::valueOf).orElse(""),
-                "offset",
                 offset.map(String::valueOf).orElse(""),
-                "time",
-                time);
-        return new ModelAndView(
-                "cluster/topics/records",
-                Map.of(
-                        "topic",
-                        topic,
-                        "form",
-                        form,
-                        "records",
-                        found.required(),
-                        "isBackwards",
-                        start instanceof Start.Before));
+                time,
+                q,
+                in);
+        var page = new ModelAndView("cluster/topics/records", Map.of("topic", topic, "form", form));
+        if (!q.isEmpty()) {
+            Start start = starts.isEmpty() ? new Start.At(0) : starts.getFirst();
+            var query = new Query(q, in);
+            var hits = readings.start(
+                    () -> search.find(chosen.get(), start, query, cursor),
+                    "hits",
+                    topic,
+                    partition,
+                    start,
+                    query,
+                    cursor);
+            return page.addObject("hits", hits.required());
+        }
+        Start start = starts.isEmpty() ? Start.END : starts.getFirst();
+        var found = readings.start(() -> records.read(chosen.get(), start), "records", topic, partition, start);
+        return page.addObject("records", found.required()).addObject("isBackwards", start instanceof Start.Before);
     }
 
     /// As a download, so that no browser interprets it.

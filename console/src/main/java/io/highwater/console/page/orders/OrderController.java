@@ -3,11 +3,14 @@ package io.highwater.console.page.orders;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.Audit;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.flow.Observer;
+import io.highwater.console.flow.Stop;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
 import io.highwater.console.shop.Notifications;
 import io.highwater.console.shop.Order;
 import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.Saga;
 import io.highwater.console.shop.Sagas;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +33,10 @@ final class OrderController {
     /// Until then, late events and notifications are expected.
     private static final Duration AFTERMATH = Duration.ofSeconds(10);
 
+    /// An order that moves has no need of a diagnosis.
+    private static final Duration STANDSTILL = Duration.ofSeconds(3);
+
+    private final Observer observer;
     private final Orders orders;
     private final Sagas sagas;
     private final Notifications notifications;
@@ -39,6 +46,7 @@ final class OrderController {
     private final String traceUrl;
 
     OrderController(
+            Observer observer,
             Orders orders,
             Sagas sagas,
             Notifications notifications,
@@ -46,6 +54,7 @@ final class OrderController {
             Readings readings,
             Audit audit,
             ConsoleSettings settings) {
+        this.observer = observer;
         this.orders = orders;
         this.sagas = sagas;
         this.notifications = notifications;
@@ -67,24 +76,61 @@ final class OrderController {
         return new ModelAndView(
                 "orders/order",
                 Map.of(
-                        "id", id,
-                        "order", order,
-                        "sagas", itsSagas,
-                        "notifications", told,
-                        "events", logged,
-                        "timeline", timeline.with(found.messages()),
+                        "id",
+                        id,
+                        "order",
+                        order,
+                        "sagas",
+                        itsSagas,
+                        "notifications",
+                        told,
+                        "events",
+                        logged,
+                        "timeline",
+                        timeline.with(found.messages()),
+                        "stops",
+                        stops(operator, order.content(), itsSagas.orElse(List.of())),
                         "isActive",
-                                found.isIncomplete()
-                                        || lastActivity.plus(AFTERMATH).isAfter(Instant.now()),
-                        "traceUrl", traceUrl));
+                        found.isIncomplete() || lastActivity.plus(AFTERMATH).isAfter(Instant.now()),
+                        "traceUrl",
+                        traceUrl));
     }
 
     @PostMapping("/orders/{id}/return")
     String sendBack(Operator operator, @PathVariable UUID id, @RequestParam String reason) {
-        var why = new Reason(reason);
-        orders.sendBack(operator, id);
-        audit.record(operator, "Returned order " + id, why);
+        audit.call(
+                operator,
+                "Return order " + id,
+                new Reason(reason),
+                () -> orders.sendBack(operator, id, new Orders.Wish(reason)));
         return "redirect:/orders/" + id;
+    }
+
+    @PostMapping("/orders/{id}/cancel")
+    String cancel(Operator operator, @PathVariable UUID id, @RequestParam String reason) {
+        audit.call(
+                operator,
+                "Cancel order " + id,
+                new Reason(reason),
+                () -> orders.cancel(operator, id, new Orders.Wish(reason)));
+        return "redirect:/orders/" + id;
+    }
+
+    /// What stops this order: only links on the way of the message that it waits for.
+    private List<Stop> stops(Operator operator, @Nullable Order order, List<Saga> itsSagas) {
+        for (Saga saga : itsSagas) {
+            Saga.Awaiting step = saga.awaiting();
+            if (step != null) {
+                return isLongAgo(saga.startedAt()) ? observer.diagnose(operator).ofStep(step.service()) : List.of();
+            }
+        }
+        return order != null && order.isUnderWay() && isLongAgo(order.placedAt())
+                ? observer.diagnose(operator).beforeSaga()
+                : List.of();
+    }
+
+    private static boolean isLongAgo(Instant time) {
+        return time.plus(STANDSTILL).isBefore(Instant.now());
     }
 
     private static Instant lastActivity(@Nullable Order order, Timeline timeline) {

@@ -1,8 +1,15 @@
 package io.highwater.console.page.orders;
 
 import io.highwater.console.access.Operator;
+import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.Reason;
 import io.highwater.console.reading.Readings;
+import io.highwater.console.shop.Order;
 import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.Saga;
+import io.highwater.console.shop.Sagas;
+import io.highwater.console.web.Choice;
+import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -10,14 +17,20 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The list of orders, and the search in it.
+/// The lists of orders and sagas, the search, and new orders.
 @Controller
 final class OrdersController {
+    private static final Reason BY_HAND = new Reason("Placed in the console");
+
     private final Orders orders;
+    private final Sagas sagas;
+    private final Audit audit;
     private final Search search;
     private final Readings readings;
 
-    OrdersController(Orders orders, Search search, Readings readings) {
+    OrdersController(Orders orders, Sagas sagas, Audit audit, Search search, Readings readings) {
+        this.sagas = sagas;
+        this.audit = audit;
         this.orders = orders;
         this.search = search;
         this.readings = readings;
@@ -27,14 +40,47 @@ final class OrdersController {
     ModelAndView list(
             Operator operator,
             @RequestParam(defaultValue = "") String q,
-            @RequestParam(defaultValue = "") String cursor) {
+            @RequestParam(defaultValue = "") String cursor,
+            @RequestParam(defaultValue = "") String status) {
         String text = q.strip();
-        var found = readings.start(() -> search.find(operator, text, cursor), "search", text, cursor);
-        return new ModelAndView("orders/list", Map.of("demo", DemoOrder.ALL, "q", text, "found", found));
+        var found = text.isEmpty() && !status.isEmpty()
+                ? readings.start(() -> search.inStatus(operator, status, cursor), "orders", status, cursor)
+                : readings.start(() -> search.find(operator, text, cursor), "search", text, cursor);
+        return new ModelAndView(
+                "orders/list",
+                Map.of(
+                        "demo",
+                        DemoOrder.ALL,
+                        "q",
+                        text,
+                        "chosen",
+                        status,
+                        "choices",
+                        Choice.among(Order.STATUSES, status),
+                        "found",
+                        found));
+    }
+
+    @GetMapping("/sagas")
+    ModelAndView sagas(
+            Operator operator,
+            @RequestParam(defaultValue = "") String state,
+            @RequestParam(defaultValue = "") String cursor) {
+        var found = readings.start(() -> sagas.list(operator, state, cursor), "saga list", state, cursor);
+        return new ModelAndView(
+                "orders/sagas", Map.of("chosen", state, "choices", Choice.among(Saga.STATES, state), "found", found));
     }
 
     @PostMapping("/orders")
-    String place(Operator operator, @RequestParam String userId, @RequestParam String sku) {
-        return "redirect:/orders/" + orders.place(operator, userId, sku).orderId();
+    String place(
+            Operator operator,
+            @RequestParam String userId,
+            @RequestParam String sku,
+            @RequestParam(defaultValue = "1") int quantity) {
+        var order = new Orders.NewOrder(userId, List.of(new Order.Line(sku, quantity)));
+        String action = "Order %s × %s for %s".formatted(quantity, sku, userId);
+        return "redirect:/orders/"
+                + audit.call(operator, action, BY_HAND, () -> orders.place(operator, order))
+                        .orderId();
     }
 }

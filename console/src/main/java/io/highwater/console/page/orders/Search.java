@@ -50,6 +50,11 @@ final class Search {
         return ID.matcher(text).matches() ? byId(operator, UUID.fromString(text)) : Result.NOTHING;
     }
 
+    Result inStatus(Operator operator, String status, String cursor) {
+        Orders.Page page = orders.inStatus(operator, status, cursor, PAGE);
+        return new Result(page.orders(), page.nextCursor(), false);
+    }
+
     private Result ofUser(Operator operator, String userId, String cursor) {
         // The service refuses a text that cannot be a user's id. For a search, that is no error.
         return unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, userId, cursor, PAGE))

@@ -3,6 +3,7 @@ package io.highwater.console.page.orders;
 import io.highwater.console.kafka.record.Message;
 import io.highwater.console.shop.Notification;
 import io.highwater.console.shop.Saga;
+import io.highwater.console.web.Axis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,14 +34,17 @@ record Timeline(List<Saga> sagas, List<Notification> notifications) {
             String causeId,
             @Nullable Message message) {}
 
-    /// A moment with the bar that leads to it from its cause, in percent of the whole time.
-    record Row(Moment moment, Duration elapsed, long barStart, long barEnd) {}
+    /// A moment with the bar that leads to it from its cause, in percent of the axis.
+    record Row(Moment moment, Duration elapsed, String barStart, String barEnd) {}
+
+    /// The rows under their axis.
+    record Chart(List<Duration> ticks, List<Row> rows) {}
 
     Stream<Instant> times() {
         return ofServices(Set.of()).map(Moment::at);
     }
 
-    List<Row> with(List<Message> records) {
+    Chart with(List<Message> records) {
         var moments = Stream.concat(
                         records.stream().map(Timeline::moment), ofServices(records.isEmpty() ? Set.of() : ECHOES))
                 .sorted(Comparator.comparing(Moment::at))
@@ -48,20 +52,21 @@ record Timeline(List<Saga> sagas, List<Notification> notifications) {
         var causes = new HashMap<String, Instant>();
         records.forEach(record -> causes.putIfAbsent(record.header("ce_id"), record.at()));
         causes.remove("");
-        return moments.stream()
-                .map(moment -> row(
-                        moment,
-                        causes.getOrDefault(moment.causeId, moment.at),
-                        moments.getFirst().at,
-                        moments.getLast().at))
-                .toList();
+        if (moments.isEmpty()) {
+            return new Chart(List.of(), List.of());
+        }
+        Instant begin = moments.getFirst().at;
+        var axis = Axis.upTo(begin.until(moments.getLast().at).toMillis());
+        return new Chart(
+                axis.ticks().stream().map(Duration::ofMillis).toList(),
+                moments.stream()
+                        .map(moment -> row(moment, causes.getOrDefault(moment.causeId, moment.at), begin, axis))
+                        .toList());
     }
 
-    private static Row row(Moment moment, Instant caused, Instant begin, Instant end) {
-        long wholeMs = Math.max(1, begin.until(end).toMillis());
+    private static Row row(Moment moment, Instant caused, Instant begin, Axis axis) {
         Duration elapsed = begin.until(moment.at);
-        return new Row(
-                moment, elapsed, 100 * begin.until(caused).toMillis() / wholeMs, 100 * elapsed.toMillis() / wholeMs);
+        return new Row(moment, elapsed, axis.percent(begin.until(caused).toMillis()), axis.percent(elapsed.toMillis()));
     }
 
     private Stream<Moment> ofServices(Set<String> leftOut) {
@@ -85,7 +90,8 @@ record Timeline(List<Saga> sagas, List<Notification> notifications) {
                         entry.step(), entry.actor().equals("saga") ? "" : "by " + entry.actor(), entry.detail())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
-        String title = "Saga: " + entry.what().replace('_', ' ').toLowerCase(Locale.ROOT);
+        String what = entry.what().equals("TURNED_BACK") ? "COMPENSATES" : entry.what();
+        String title = "Saga: " + what.replace('_', ' ').toLowerCase(Locale.ROOT);
         return new Moment(entry.what() + entry.at(), entry.at(), "saga-orchestrator", title, detail, "", null);
     }
 

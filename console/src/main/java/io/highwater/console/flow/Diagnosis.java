@@ -1,0 +1,62 @@
+package io.highwater.console.flow;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Which links stop the flow. A link that only waits for a stopped one is not named: without its database, a source of
+/// the relay and a consumer stand still too, and only the database is at fault. Pure: no I/O and no clock.
+///
+/// @param gaps why the diagnosis may be incomplete
+public record Diagnosis(List<Stop> stops, List<String> gaps) {
+    /// @param tooLong the age from which a waiting record counts as stopped
+    public static Diagnosis of(Observation seen, Duration tooLong) {
+        var unseen = seen.sources().entrySet().stream()
+                .filter(source -> source.getValue().isStandby())
+                .map(source -> "Not known: the source %s. Another relay reads it.".formatted(source.getKey()))
+                .sorted();
+        return new Diagnosis(
+                new Rules(seen, tooLong).stops(),
+                Stream.concat(seen.gaps().stream(), unseen).toList());
+    }
+
+    public boolean blames(Link link) {
+        return stops.stream().anyMatch(stop -> stop.link() == link);
+    }
+
+    public boolean blames(Link link, String name) {
+        return stops.stream()
+                .anyMatch(stop -> stop.link() == link && stop.names().contains(name));
+    }
+
+    /// The stops between a placed order and the start of its saga.
+    public List<Stop> beforeSaga() {
+        return on(way(Topology.ORDERS, Topology.SAGAS));
+    }
+
+    /// The stops on the way of a saga's command to a service, and of the answer.
+    public List<Stop> ofStep(String service) {
+        return on(way(Topology.SAGAS, service).or(way(service, Topology.SAGAS)));
+    }
+
+    private List<Stop> on(Predicate<Stop> way) {
+        return stops.stream().filter(way).toList();
+    }
+
+    /// The sender is not on the way: its message is in its outbox.
+    private static Predicate<Stop> way(String sender, String receiver) {
+        Topology.Outbox outbox = Topology.outboxOf(sender).orElseThrow();
+        String database = Topology.outboxOf(receiver).orElseThrow().name();
+        return stop -> switch (stop.link()) {
+            case RELAY, BROKERS -> true;
+            case DATABASE ->
+                stop.names().contains(outbox.name()) || stop.names().contains(database);
+            case SOURCE -> stop.names().contains(outbox.name());
+            // The relay keeps the order of an outbox, so each of its topics can hold up the others.
+            case TOPIC -> outbox.topics().stream().anyMatch(stop.names()::contains);
+            case SERVICE, CONSUMER -> stop.names().contains(receiver);
+            case PROVIDER -> false;
+        };
+    }
+}

@@ -1,0 +1,184 @@
+package io.highwater.console.flow;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.kafka.Brokers;
+import io.highwater.console.kafka.Cluster;
+import io.highwater.console.kafka.Topic;
+import io.highwater.console.kafka.Topics;
+import io.highwater.console.kafka.group.Group;
+import io.highwater.console.kafka.group.Groups;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.console.reading.Reading;
+import io.highwater.console.reading.Readings;
+import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.console.shop.Health;
+import io.highwater.console.shop.HealthChecks;
+import io.highwater.console.shop.Relay;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/// Looks at the platform when a page asks, and never by itself.
+@Component
+public final class Observer {
+    private final HealthChecks checks;
+    private final Relay relay;
+    private final Brokers brokers;
+    private final Topics topics;
+    private final Groups groups;
+    private final Readings readings;
+    private final Duration tooLong;
+    private final Rates rates = new Rates();
+
+    Observer(
+            HealthChecks checks,
+            Relay relay,
+            Brokers brokers,
+            Topics topics,
+            Groups groups,
+            Readings readings,
+            ConsoleSettings settings) {
+        this.checks = checks;
+        this.relay = relay;
+        this.brokers = brokers;
+        this.topics = topics;
+        this.groups = groups;
+        this.readings = readings;
+        this.tooLong = settings.attentionAfter();
+    }
+
+    /// Waits for three seconds at most.
+    public Observation observe(Operator operator) {
+        var health = new TreeMap<String, Reading<Health>>();
+        checks.processes()
+                .forEach(name -> health.put(name, readings.latest(() -> checks.of(operator, name), "health", name)));
+        var sources = sources(operator);
+        var quorum = readings.latest(this::quorum, "quorum");
+        var logs = readings.latest(this::logs, "logs");
+        var backlogs = readings.latest(this::backlogs, "backlogs");
+
+        var processes = new HashMap<String, Health>();
+        health.forEach((name, reading) ->
+                Optional.ofNullable(reading.content()).ifPresent(known -> processes.put(name, known)));
+        var all = new LinkedHashMap<String, Reading<?>>(health);
+        all.put("the relay's sources", sources);
+        all.put("the brokers", quorum);
+        all.put("the topics", logs);
+        all.put("the consumers", backlogs);
+        return new Observation(
+                processes,
+                sources.orElse(Map.of()),
+                Optional.ofNullable(quorum.content()),
+                logs.orElse(Map.of()),
+                backlogs.orElse(Map.of()),
+                gaps(all));
+    }
+
+    public Diagnosis diagnose(Operator operator) {
+        return diagnose(observe(operator));
+    }
+
+    public Diagnosis diagnose(Observation seen) {
+        return Diagnosis.of(seen, tooLong);
+    }
+
+    /// Of the relay, by name.
+    public Reading<Map<String, Relay.Source>> sources(Operator operator) {
+        return readings.latest(() -> counted(relay.sources(operator).sources()), "sources");
+    }
+
+    public Rates rates() {
+        return rates;
+    }
+
+    private Map<String, Relay.Source> counted(Map<String, Relay.Source> sources) {
+        for (var outbox : Topology.OUTBOXES) {
+            Relay.Source source = sources.get(outbox.name());
+            if (source != null) {
+                rates.note(outbox, source.sent(), Instant.now());
+            }
+        }
+        return sources;
+    }
+
+    private Observation.Quorum quorum() {
+        try {
+            Cluster cluster = brokers.describe();
+            var down = cluster.brokers().stream()
+                    .filter(broker -> broker.address().isEmpty())
+                    .map(Cluster.Broker::id)
+                    .toList();
+            return new Observation.Quorum(cluster.brokersUp(), down, "");
+        } catch (ProblemException e) {
+            // What the console may not see can work all the same.
+            if (e.status().is4xxClientError()) {
+                throw e;
+            }
+            return new Observation.Quorum(0, List.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Map<String, Observation.Log> logs() {
+        var logs = new HashMap<String, Observation.Log>();
+        Topology.TOPICS.forEach(name -> logs.put(name, new Observation.Log(0, 0)));
+        var found = topics.describe(Topology.TOPICS);
+        for (Topic topic : found) {
+            long leaderless = topic.partitions().stream()
+                    .filter(partition -> !partition.hasLeader())
+                    .count();
+            logs.put(topic.name(), new Observation.Log(topic.partitions().size(), leaderless));
+        }
+        var ends = new HashMap<String, Long>();
+        topics.ends(found.stream().flatMap(topic -> topic.partitions().stream()).toList())
+                .forEach((id, end) -> ends.merge(id.topic(), end, Long::sum));
+        ends.forEach((topic, end) -> rates.note(topic, end, Instant.now()));
+        return logs;
+    }
+
+    private Map<Topology.Subscription, Observation.Backlog> backlogs() {
+        var all = groups.subscribedTo(Topology::topicsOf);
+        var backlogs = new HashMap<Topology.Subscription, Observation.Backlog>();
+        for (var subscription : Topology.SUBSCRIPTIONS) {
+            // While the insights are rebuilt, the generation that answers is the one that is not behind.
+            all.stream()
+                    .filter(group -> subscription.isReadBy(group.name())
+                            && group.problem().isEmpty())
+                    .map(group -> group.in(subscription.topic()))
+                    .min(Comparator.comparing(Group::age))
+                    .ifPresent(group -> backlogs.put(subscription, backlog(subscription, group)));
+        }
+        return backlogs;
+    }
+
+    private Observation.Backlog backlog(Topology.Subscription subscription, Group group) {
+        rates.note(
+                subscription,
+                group.positions().stream().mapToLong(Group.Position::committed).sum(),
+                Instant.now());
+        // Where no record waits, the offsets that are left are markers of transactions.
+        long records = group.positions().stream()
+                .filter(position -> !Duration.ZERO.equals(position.age()))
+                .mapToLong(Group.Position::lag)
+                .sum();
+        return new Observation.Backlog(records, group.age(), !group.state().equals("EMPTY"));
+    }
+
+    /// One sentence for each problem, with all that it hides.
+    private static List<String> gaps(Map<String, Reading<?>> readings) {
+        var hidden = new LinkedHashMap<String, List<String>>();
+        readings.forEach((what, reading) -> hidden.computeIfAbsent(reading.problem(), _ -> new ArrayList<>())
+                .add(what));
+        hidden.remove("");
+        return hidden.entrySet().stream()
+                .map(gap -> "Not known: %s. %s".formatted(String.join(", ", gap.getValue()), gap.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,27 @@
+package io.highwater.console.page.attention;
+
+import io.highwater.kafka.redrive.DeadLetter;
+
+/// What an operator can decide about a dead letter.
+enum Fate {
+    REDRIVE("Redrive"),
+    DISCARD("Discard");
+
+    private final String label;
+
+    Fate(String label) {
+        this.label = label;
+    }
+
+    String label() {
+        return label;
+    }
+
+    boolean isDiscard() {
+        return this == DISCARD;
+    }
+
+    boolean isOpenTo(DeadLetter letter) {
+        return isDiscard() || !letter.staysForGood();
+    }
+}

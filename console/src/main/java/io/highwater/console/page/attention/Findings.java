@@ -1,0 +1,53 @@
+package io.highwater.console.page.attention;
+
+import io.highwater.console.flow.Diagnosis;
+import io.highwater.console.flow.Stop;
+import io.highwater.console.kafka.Cluster;
+import io.highwater.console.kafka.group.Groups;
+import io.highwater.console.reading.Reading;
+import io.highwater.console.shop.Notifications;
+import io.highwater.console.shop.Order;
+import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.Saga;
+import io.highwater.console.shop.Sagas;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/// Everything that needs attention, each kind from its own source.
+record Findings(
+        Reading<Sagas.Found> sagas,
+        Reading<List<Order>> unstarted,
+        Reading<Relay.Quarantine> quarantine,
+        Reading<DeadLetters.Waiting> letters,
+        Reading<Notifications.Page> parked,
+        Reading<Groups.Lagging> lagging,
+        Reading<Cluster> cluster,
+        Diagnosis diagnosis) {
+    /// A saga with what stops its step.
+    record Stuck(Saga saga, List<Stop> stops) {}
+
+    List<Stuck> stuck() {
+        return sagas.orElse(new Sagas.Found(List.of(), false)).items().stream()
+                .flatMap(saga -> Stream.ofNullable(saga.awaiting())
+                        .map(step -> new Stuck(saga, diagnosis.ofStep(step.service()))))
+                .toList();
+    }
+
+    /// Of the things that the page lists. Partitions that lack replicas count once for each cause.
+    long count() {
+        return diagnosis.stops().size()
+                + count(sagas, found -> found.items().size())
+                + count(unstarted, List::size)
+                + count(quarantine, Relay.Quarantine::count)
+                + count(letters, DeadLetters.Waiting::total)
+                + count(parked, page -> page.items().size())
+                + count(lagging, found -> found.groups().total())
+                + count(cluster, found -> found.shortages().size());
+    }
+
+    private static <T> long count(Reading<T> reading, ToLongFunction<T> size) {
+        T content = reading.content();
+        return content == null ? 0 : size.applyAsLong(content);
+    }
+}

@@ -1,0 +1,103 @@
+package io.highwater.console.page.map;
+
+import io.highwater.console.flow.Topology;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+
+/// The stations in five columns, and the edges between them, in the units of a picture of 1200 by 580.
+///
+/// @param frames around the relay's sources and the brokers' topics
+record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
+    private static final int TOP = 66;
+    private static final int ROW = 56;
+
+    /// The five outboxes and the providers share the height of the nine topics.
+    private static final int WIDE_ROW = 92;
+
+    private static final int HEIGHT = 42;
+    private static final int FRAME_MARGIN = 10;
+
+    /// The straight end of an edge, which has its labels.
+    private static final int LABELS = 76;
+
+    /// Stations of one kind.
+    record Column(String heading, int x, List<Box> boxes) {}
+
+    /// @param note tells it from a box of the same name, where no edge does
+    record Box(Station station, int x, int y, int width, String note) {
+        int middle() {
+            return y + HEIGHT / 2;
+        }
+    }
+
+    /// @param path in SVG's notation
+    record Edge(String path, boolean isStopped, boolean isMoving) {}
+
+    static Drawing of(Stations stations) {
+        var services = new ArrayList<Box>();
+        var outboxes = new ArrayList<Box>();
+        var sources = new ArrayList<Box>();
+        var topics = new LinkedHashMap<String, Box>();
+        var consumers = new ArrayList<Box>();
+        var edges = new ArrayList<Edge>();
+        for (String topic : Topology.TOPICS) {
+            topics.put(topic, new Box(stations.topic(topic), 646, TOP + ROW * topics.size(), 160, ""));
+        }
+        for (var outbox : Topology.OUTBOXES) {
+            int y = TOP + WIDE_ROW * services.size();
+            services.add(new Box(stations.service(outbox.service()), 1, y, 152, ""));
+            outboxes.add(new Box(stations.outbox(outbox), 177, y, 108, ""));
+            sources.add(new Box(stations.source(outbox), 387, y, 108, ""));
+            edges.add(edge(services.getLast(), outboxes.getLast(), sources.getLast()));
+            edges.add(edge(outboxes.getLast(), sources.getLast(), sources.getLast()));
+            outbox.topics().stream()
+                    .map(topics::get)
+                    .forEach(topic -> edges.add(edge(sources.getLast(), topic, topic)));
+        }
+        for (var subscription : Topology.SUBSCRIPTIONS) {
+            var box = new Box(
+                    stations.consumer(subscription), 975, TOP + ROW * consumers.size(), 224, subscription.topic());
+            consumers.add(box);
+            edges.add(edge(Objects.requireNonNull(topics.get(subscription.topic())), box, box));
+        }
+        var providers = new Box(stations.providers(), 1, consumers.getLast().y, 152, "");
+        edges.add(new Edge("M77 %sV%s".formatted(services.getLast().y + HEIGHT, providers.y), isRed(providers), false));
+        services.add(providers);
+        return new Drawing(
+                List.of(
+                        column("Services", services),
+                        column("Outboxes", outboxes),
+                        column("Relay", sources),
+                        column("Topics", topics.values()),
+                        column("Consumers", consumers)),
+                List.of(
+                        frame(stations.service(Topology.RELAY), sources.getFirst()),
+                        frame(stations.brokers(), topics.firstEntry().getValue())),
+                edges);
+    }
+
+    private static Column column(String heading, Collection<Box> boxes) {
+        return new Column(heading, boxes.iterator().next().x, List.copyOf(boxes));
+    }
+
+    private static Box frame(Station station, Box first) {
+        return new Box(station, first.x - FRAME_MARGIN, 1, first.width + 2 * FRAME_MARGIN, "");
+    }
+
+    /// @param meter the box whose inflow passes this edge
+    private static Edge edge(Box from, Box to, Box meter) {
+        int start = from.x + from.width;
+        int straight = Math.max(start, to.x - LABELS);
+        int bend = (start + straight) / 2;
+        String path = "M%s %sC%s %s %s %s %s %sH%s"
+                .formatted(start, from.middle(), bend, from.middle(), bend, to.middle(), straight, to.middle(), to.x);
+        return new Edge(path, isRed(to), meter.station.inflow().isMoving());
+    }
+
+    private static boolean isRed(Box box) {
+        return box.station.tone().equals("bad");
+    }
+}

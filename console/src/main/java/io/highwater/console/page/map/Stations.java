@@ -1,0 +1,148 @@
+package io.highwater.console.page.map;
+
+import io.highwater.console.flow.Diagnosis;
+import io.highwater.console.flow.Link;
+import io.highwater.console.flow.Observation;
+import io.highwater.console.flow.Rates;
+import io.highwater.console.flow.Topology;
+import io.highwater.console.page.map.Station.Inflow;
+import io.highwater.console.shop.Health;
+import io.highwater.console.shop.Relay;
+import io.highwater.console.web.Formats;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Puts what was observed into the words and tones of the map. Only what the diagnosis blames is red.
+record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now) {
+    private static final String UNKNOWN = "not known";
+
+    Station service(String name) {
+        Health health = seen.processes().get(name);
+        boolean isBlamed = diagnosis.blames(Link.SERVICE, name) || diagnosis.blames(Link.RELAY, name);
+        String state = health == null ? UNKNOWN : health.isDown() ? "down" : isBlamed ? "not healthy" : "up";
+        String page = name.equals(Topology.RELAY) ? "/relay" : "/break";
+        return new Station("service-" + name, name, state, tone(state, isBlamed, false), page, Inflow.NONE);
+    }
+
+    Station outbox(Topology.Outbox outbox) {
+        Health health = seen.processes().get(outbox.service());
+        Relay.Source source = seen.sources().get(outbox.name());
+        boolean isBlamed = diagnosis.blames(Link.DATABASE, outbox.name());
+        boolean isSeen = (health != null && !health.isDown()) || (source != null && source.isFlowing());
+        String state = isBlamed ? "down" : isSeen ? "up" : UNKNOWN;
+        return new Station(
+                "outbox-" + outbox.name(), outbox.name(), state, tone(state, isBlamed, false), "/relay", Inflow.NONE);
+    }
+
+    Station source(Topology.Outbox outbox) {
+        String id = "source-" + outbox.name();
+        Relay.Source source = seen.sources().get(outbox.name());
+        if (source == null) {
+            boolean isDown = diagnosis.blames(Link.RELAY);
+            return new Station(
+                    id, outbox.name(), isDown ? "down" : UNKNOWN, isDown ? "bad" : "", "/relay", Inflow.NONE);
+        }
+        String state = source.condition().replace('_', ' ').toLowerCase(Locale.ROOT);
+        String tone = tone(state, diagnosis.blames(Link.SOURCE, outbox.name()), !source.isFlowing());
+        Long lagBytes = source.lagBytes();
+        return new Station(
+                id,
+                outbox.name(),
+                state,
+                tone,
+                "/relay",
+                inflow(outbox, lagBytes == null ? "" : "WAL " + Formats.size(lagBytes)));
+    }
+
+    Station brokers() {
+        String state = seen.brokers()
+                .map(brokers -> brokers.up() == 0
+                        ? "down"
+                        : "%s of %s brokers up"
+                                .formatted(
+                                        brokers.up(),
+                                        brokers.up() + brokers.down().size()))
+                .orElse(UNKNOWN);
+        boolean lacksOne =
+                seen.brokers().filter(brokers -> !brokers.down().isEmpty()).isPresent();
+        return new Station(
+                "brokers",
+                "brokers",
+                state,
+                tone(state, diagnosis.blames(Link.BROKERS), lacksOne),
+                "/cluster",
+                Inflow.NONE);
+    }
+
+    Station topic(String name) {
+        Observation.Log log = seen.topics().get(name);
+        String state = log == null ? UNKNOWN : describe(log);
+        String lag = Topology.OUTBOXES.stream()
+                .filter(outbox -> outbox.topics().contains(name))
+                .flatMap(outbox -> Stream.ofNullable(seen.sources().get(outbox.name())))
+                .map(Relay.Source::lag)
+                .max(Comparator.naturalOrder())
+                .map(age -> "lag " + Formats.duration(age))
+                .orElse("");
+        String tone = tone(state, diagnosis.blames(Link.TOPIC, name), diagnosis.blames(Link.BROKERS));
+        return new Station("topic-" + name, name, state, tone, "/cluster/topics/" + name, inflow(name, lag));
+    }
+
+    Station consumer(Topology.Subscription subscription) {
+        String process = subscription.process();
+        Observation.Backlog backlog = seen.backlogs().get(subscription);
+        Health health = seen.processes().get(process);
+        boolean isDown = health != null && health.isDown();
+        boolean isBehind = diagnosis.blames(Link.CONSUMER, process);
+        boolean waits = health != null
+                && (health.missesDatabase() || !health.waitingFor().isEmpty());
+        String state = isDown ? "down" : isBehind ? "stands still" : waits ? "waiting" : describe(backlog);
+        return new Station(
+                "consumer-%s-%s".formatted(process, subscription.topic()),
+                process,
+                state,
+                tone(state, isDown || isBehind, waits || (backlog != null && !backlog.hasMembers())),
+                "/cluster/groups?q=" + process,
+                inflow(subscription, backlog == null ? "" : lag(backlog)));
+    }
+
+    Station providers() {
+        Health health = seen.processes().get(Topology.NOTIFICATIONS);
+        boolean isBlamed = diagnosis.blames(Link.PROVIDER);
+        String state = isBlamed ? "circuit open" : health == null || health.isDown() ? UNKNOWN : "in use";
+        return new Station(
+                "providers", "providers", state, tone(state, isBlamed, false), "/attention#parked", Inflow.NONE);
+    }
+
+    private static String describe(Observation.Log log) {
+        if (log.partitions() == 0) {
+            return "missing";
+        }
+        return log.leaderless() > 0
+                ? "no leader"
+                : log.partitions() + (log.partitions() == 1 ? " partition" : " partitions");
+    }
+
+    private static String describe(Observation.@Nullable Backlog backlog) {
+        return backlog == null ? UNKNOWN : backlog.hasMembers() ? "reading" : "no member";
+    }
+
+    private static String lag(Observation.Backlog backlog) {
+        return "lag " + backlog.records() + (backlog.records() == 0 ? "" : " · " + Formats.duration(backlog.age()));
+    }
+
+    private Inflow inflow(Object counter, String lag) {
+        var rate = rates.perSecond(counter, now);
+        return new Inflow(rate.isEmpty() ? "" : Formats.decimal(rate.getAsDouble()) + "/s", lag, rate.orElse(0) > 0);
+    }
+
+    private static String tone(String state, boolean isBlamed, boolean waits) {
+        if (isBlamed) {
+            return "bad";
+        }
+        return state.equals(UNKNOWN) ? "" : waits ? "warn" : "good";
+    }
+}

@@ -1,0 +1,95 @@
+package io.highwater.console.page.relay;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.Reason;
+import io.highwater.console.flow.Observer;
+import io.highwater.console.reading.Readings;
+import io.highwater.console.shop.Relay;
+import io.highwater.console.web.Formats;
+import java.util.Map;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/// The sources and the quarantine. Each action asks for a reason first.
+@Controller
+@RequestMapping("/relay")
+final class RelayController {
+    private static final int SHOWN_ROWS = 50;
+    private static final String BACK = "redirect:/relay";
+
+    private final Relay relay;
+    private final Observer observer;
+    private final Audit audit;
+    private final Readings readings;
+
+    /// A source with its name.
+    record Named(String name, Relay.Source source) {
+        String lagInLog() {
+            Long bytes = source.lagBytes();
+            return bytes == null ? "not known" : Formats.size(bytes);
+        }
+    }
+
+    RelayController(Relay relay, Observer observer, Audit audit, Readings readings) {
+        this.relay = relay;
+        this.observer = observer;
+        this.audit = audit;
+        this.readings = readings;
+    }
+
+    @GetMapping
+    ModelAndView show(Operator operator) {
+        var quarantine = readings.start(() -> relay.quarantine(operator, SHOWN_ROWS), "quarantine", SHOWN_ROWS);
+        var sources = observer.sources(operator);
+        var named = sources.orElse(Map.of()).entrySet().stream()
+                .map(source -> new Named(source.getKey(), source.getValue()))
+                .toList();
+        return new ModelAndView("relay/overview", Map.of("sources", sources, "named", named, "quarantine", quarantine));
+    }
+
+    @GetMapping("/sources/{source}/{path}")
+    ModelAndView askAboutSource(@PathVariable String source, @PathVariable String path) {
+        return question(RelayAction.among(RelayAction.ON_SOURCES, path), "source", source);
+    }
+
+    @PostMapping("/sources/{source}/{path}")
+    String actOnSource(
+            Operator operator, @PathVariable String source, @PathVariable String path, @RequestParam String reason) {
+        var action = RelayAction.among(RelayAction.ON_SOURCES, path);
+        audit.run(
+                operator,
+                "%s the relay's source %s".formatted(action.label(), source),
+                new Reason(reason),
+                () -> relay.act(operator, source, Map.of("action", path)));
+        return BACK;
+    }
+
+    /// The id is no part of the path, because it can be any text.
+    @GetMapping("/quarantine/{path}")
+    ModelAndView askAboutRow(@RequestParam String id, @PathVariable String path) {
+        return question(RelayAction.among(RelayAction.ON_ROWS, path), "quarantined row", id);
+    }
+
+    @PostMapping("/quarantine/{path}")
+    String actOnRow(
+            Operator operator, @RequestParam String id, @PathVariable String path, @RequestParam String reason) {
+        var action = RelayAction.among(RelayAction.ON_ROWS, path);
+        audit.run(
+                operator,
+                "%s the quarantined row %s".formatted(action.label(), id),
+                new Reason(reason),
+                () -> relay.decide(
+                        operator, id, Map.of("action", path, "reason", reason, "operator", operator.name())));
+        return BACK;
+    }
+
+    private static ModelAndView question(RelayAction action, String kind, String subject) {
+        return new ModelAndView("relay/action", Map.of("action", action, "kind", kind, "subject", subject));
+    }
+}

@@ -1,0 +1,60 @@
+package io.highwater.console.shop;
+
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// What a process says of itself at `/actuator/health`.
+///
+/// @param failing      its components that are `DOWN`, such as `db`
+/// @param stopped      why its listeners do not run
+/// @param waitingFor   what its listeners wait for: sentences that begin with `jdbc:` or `the broker`
+/// @param openCircuits the channels whose provider is not asked, because it fails
+public record Health(
+        Answer answer, List<String> failing, List<String> stopped, List<String> waitingFor, List<String> openCircuits) {
+    /// How the question was answered.
+    public enum Answer {
+        GIVEN,
+        /// The process lives, but its checks do not end.
+        HANGS,
+        NONE
+    }
+
+    /// Without any finding.
+    public static Health of(Answer answer) {
+        return new Health(answer, List.of(), List.of(), List.of(), List.of());
+    }
+
+    static Health of(JsonNode report) {
+        JsonNode components = report.path("components");
+        JsonNode listeners = components.path("listeners").path("details");
+        return new Health(
+                Answer.GIVEN,
+                namesWith(components, "status", "DOWN"),
+                texts(listeners.path("reasons")),
+                texts(listeners.path("waitingFor")),
+                namesWith(components.path("providers").path("details"), "circuitBreaker", "(FORCED_)?OPEN"));
+    }
+
+    public boolean isDown() {
+        return answer == Answer.NONE;
+    }
+
+    /// The check of the database is the only one that waits for another process.
+    public boolean missesDatabase() {
+        return answer == Answer.HANGS
+                || failing.contains("db")
+                || waitingFor.stream().anyMatch(what -> what.startsWith("jdbc:"));
+    }
+
+    private static List<String> namesWith(JsonNode parts, String field, String pattern) {
+        return parts.propertyStream()
+                .filter(part -> part.getValue().path(field).asString("").matches(pattern))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static List<String> texts(JsonNode values) {
+        return values.valueStream().map(value -> value.asString("")).toList();
+    }
+}

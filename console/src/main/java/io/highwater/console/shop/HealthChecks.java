@@ -1,0 +1,87 @@
+package io.highwater.console.shop;
+
+import io.highwater.console.access.Operator;
+import io.highwater.console.reading.ProblemException;
+import io.highwater.console.settings.ConsoleSettings;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.http.MediaType;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import tools.jackson.databind.JsonNode;
+
+/// Asks the processes of the platform for their health. With tokens, they tell the details only to an operator.
+@Component
+public final class HealthChecks {
+    /// A service waits three seconds for its database before it says that it is down.
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+
+    private final Map<String, String> addresses;
+    private final RestClient patient = client(PATIENCE);
+    private final RestClient impatient = client(SHORT_PATIENCE);
+
+    HealthChecks(ConsoleSettings settings) {
+        addresses = settings.addresses();
+    }
+
+    /// Without the processes whose address is set to nothing.
+    public List<String> processes() {
+        return addresses.keySet().stream()
+                .filter(name -> !addresses.getOrDefault(name, "").isBlank())
+                .sorted()
+                .toList();
+    }
+
+    /// @throws ProblemException when something answers that is no health report
+    public Health of(Operator operator, String process) {
+        try {
+            return Health.of(ask(patient, operator, process, ""));
+        } catch (RestClientException e) {
+            boolean hangs = e.contains(SocketTimeoutException.class) && isAlive(operator, process);
+            return Health.of(hangs ? Health.Answer.HANGS : Health.Answer.NONE);
+        }
+    }
+
+    private boolean isAlive(Operator operator, String process) {
+        try {
+            ask(impatient, operator, process, "/liveness");
+            return true;
+        } catch (RestClientException _) {
+            return false;
+        }
+    }
+
+    /// A report comes with the status 200 or 503.
+    private JsonNode ask(RestClient client, Operator operator, String process, String group) {
+        var answer = client.get()
+                .uri(addresses.get(process) + "/actuator/health" + group)
+                .accept(MediaType.APPLICATION_JSON)
+                .headers(headers -> {
+                    if (operator.isSignedIn()) {
+                        headers.setBearerAuth(operator.token());
+                    }
+                })
+                .retrieve()
+                .onStatus(_ -> true, (_, _) -> {})
+                .toEntity(JsonNode.class);
+        JsonNode report = answer.getBody();
+        if (report == null || !report.path("status").isString()) {
+            throw ProblemException.unavailable(
+                    "%s answers %s when it is asked for its health.".formatted(process, answer.getStatusCode()));
+        }
+        return report;
+    }
+
+    private static RestClient client(Duration patience) {
+        var connections = new SimpleClientHttpRequestFactory();
+        connections.setConnectTimeout(SHORT_PATIENCE);
+        connections.setReadTimeout(patience);
+        return RestClient.builder().requestFactory(connections).build();
+    }
+}

@@ -1,0 +1,28 @@
+package io.highwater.console.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+class HealthTest {
+    @Test
+    void aReportTellsOfTheDatabaseTheListenersAndTheProviders() {
+        var health = Health.of(JsonMapper.shared().readTree("""
+            {"status": "DOWN", "components": {
+              "db": {"status": "DOWN"},
+              "listeners": {"status": "DOWN", "details": {"reasons": {"notification-service": "bad setting"}}},
+              "providers": {"status": "CIRCUIT_OPEN", "details": {
+                "SMS": {"circuitBreaker": "OPEN"}, "EMAIL": {"circuitBreaker": "HALF_OPEN"}}}}}
+            """));
+
+        assertThat(health)
+                .isEqualTo(new Health(
+                        Health.Answer.GIVEN,
+                        List.of("db", "listeners"),
+                        List.of("bad setting"),
+                        List.of(),
+                        List.of("SMS")));
+    }
+}
