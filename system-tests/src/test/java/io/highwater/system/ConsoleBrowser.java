@@ -1,5 +1,6 @@
 package io.highwater.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -12,22 +13,39 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /// The machine's Chromium, pointed at the console of a platform.
 final class ConsoleBrowser implements AutoCloseable {
     static final String ZONE = "Asia/Tokyo";
 
-    /// Rewrites the pictures in `docs/console`, and runs axe on each. This takes minutes.
+    /// Rewrites the pictures in `docs/console`, and checks the dark colours too. This takes minutes.
     private static final boolean TAKES_SCREENSHOTS = Boolean.getBoolean("console.screenshots");
     private static final double PATIENCE_MS = 120_000;
     private static final int WIDTH = 1280;
     private static final int NARROW = 360;
+    private static final int PHONE = 390;
     private static final int HEIGHT = 860;
+    private static final String VIOLATIONS = """
+        axe.run({resultTypes: ['violations'], preload: false})
+            .then(result => result.violations.map(rule => `${rule.help}: ${rule.nodes[0].html}`))
+        """;
+    /// Badges that break inside a word, and states and numbers that are beside the window.
+    private static final String MISFITS = """
+        [...document.querySelectorAll('.badge, th')].filter(element => {
+            const text = document.createRange();
+            text.selectNodeContents(element);
+            const isBroken = !/[\\s-]/.test(element.textContent.trim()) && text.getClientRects().length > 1;
+            return isBroken || element.getBoundingClientRect().right > innerWidth;
+        }).map(element => element.outerHTML)
+        """;
+    private static final String AXE = axe();
 
     private final String address;
     private final Playwright playwright;
@@ -63,19 +81,23 @@ final class ConsoleBrowser implements AutoCloseable {
         return context.newPage();
     }
 
-    /// Errors of scripts, and whatever the pages tried to run or load against their policy.
+    /// Errors of scripts, whatever the pages tried to run or load against their policy, and the findings of axe.
     List<String> faults() {
         return faults;
     }
 
-    /// Checks that a page is whole and fits a phone.
+    /// Checks that a page is whole, is accessible, and fits a phone.
     void inspect(Page page) {
         page.waitForLoadState();
         assertThat(page.locator("footer").textContent()).contains(ZONE);
+        checkAccessibility(page);
         page.setViewportSize(NARROW, HEIGHT);
         assertThat((int) page.evaluate("document.documentElement.scrollWidth"))
                 .as("width of %s", page.url())
                 .isLessThanOrEqualTo(NARROW);
+        assertThat((List<?>) page.evaluate(MISFITS))
+                .as("misfits of %s", page.url())
+                .isEmpty();
         page.setViewportSize(WIDTH, HEIGHT);
     }
 
@@ -87,21 +109,50 @@ final class ConsoleBrowser implements AutoCloseable {
         }
         page.mouse().move(0, 0);
         page.evaluate("scrollTo(0, 0)");
-        for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
-            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            String file = "%s-%s.png".formatted(picture, scheme.name().toLowerCase(Locale.ROOT));
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setMask(List.of(page.locator("td:text-is('log.dirs') + td")))
-                    .setMaskColor("#8591a1")
-                    .setPath(Path.of(System.getProperty("repository.root"), "docs/console", file)));
-            new AxeBuilder(page)
-                    .analyze()
-                    .getViolations()
-                    .forEach(rule -> faults.add("%s: %s: %s"
-                            .formatted(
-                                    file,
-                                    rule.getHelp(),
-                                    rule.getNodes().getFirst().getHtml())));
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        checkAccessibility(page);
+        shoot(page, picture + "-dark");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+        shoot(page, picture + "-light");
+    }
+
+    /// The same for a page of which the manual also has a picture on a phone.
+    void inspectWithPhone(Page page, String picture) {
+        inspect(page, picture);
+        page.setViewportSize(PHONE, HEIGHT);
+        checkAccessibility(page);
+        if (TAKES_SCREENSHOTS) {
+            shoot(page, picture + "-phone");
+        }
+        page.setViewportSize(WIDTH, HEIGHT);
+    }
+
+    /// Fills in the form that asks for the reason of an action.
+    static void confirm(Page form, String reason) {
+        form.getByLabel("Reason").fill(reason);
+        form.keyboard().press("Enter");
+    }
+
+    /// Not by `AxeBuilder`, which opens a second page for each check.
+    private void checkAccessibility(Page page) {
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            page.evaluate(AXE);
+        }
+        ((List<?>) page.evaluate(VIOLATIONS)).forEach(violation -> faults.add(page.url() + ": " + violation));
+    }
+
+    private static void shoot(Page page, String picture) {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setMask(List.of(page.locator("td:text-is('log.dirs') + td")))
+                .setMaskColor("#8591a1")
+                .setPath(Path.of(System.getProperty("repository.root"), "docs/console", picture + ".png")));
+    }
+
+    private static String axe() {
+        try (var script = AxeBuilder.class.getResourceAsStream("/axe.min.js")) {
+            return new String(Objects.requireNonNull(script).readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

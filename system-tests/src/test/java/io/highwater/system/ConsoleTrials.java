@@ -49,13 +49,15 @@ class ConsoleTrials {
             try (Page page = visitor(browser)) {
                 var load = CompletableFuture.supplyAsync(
                         () -> platform.runner(Duration.ofMinutes(8), "load", "--rate", "10", "--seconds", "60"));
-                page.navigate("/");
+                page.navigate("/orders");
                 System.out.println("warming up: " + page.evaluate(WATCH));
                 System.out.println("under load: " + page.evaluate(WATCH));
                 assertThat(load.get().exitCode()).as(load.get().output()).isZero();
             }
             for (String path : List.of(
                     "/",
+                    "/orders",
+                    "/insights",
                     "/orders/" + order,
                     "/attention",
                     "/cluster",
