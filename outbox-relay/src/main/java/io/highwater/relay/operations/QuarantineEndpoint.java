@@ -5,7 +5,7 @@ import static org.springframework.http.HttpStatus.BAD_REQUEST;
 import io.highwater.relay.quarantine.Decision;
 import io.highwater.relay.quarantine.Quarantine;
 import io.highwater.relay.quarantine.Quarantine.Answer;
-import java.security.Principal;
+import io.highwater.rest.Caller;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -44,15 +44,10 @@ public class QuarantineEndpoint {
 
     /// Settles one row, and answers with the decision as it was recorded.
     ///
-    /// @param login    the token's subject, which is recorded as the operator
-    /// @param operator the name that is recorded on a platform without tokens
+    /// @param operator the name that is recorded without tokens; with them it is the token's subject
     @WriteOperation
     public WebEndpointResponse<Object> decide(
-            @Selector String id,
-            @Nullable String action,
-            @Nullable String reason,
-            @Nullable String operator,
-            @Nullable Principal login) {
+            @Selector String id, @Nullable String action, @Nullable String reason, @Nullable String operator) {
         var wanted = Arrays.stream(Decision.Action.values())
                 .filter(known -> known.name().equalsIgnoreCase(action))
                 .findFirst();
@@ -66,8 +61,8 @@ public class QuarantineEndpoint {
         if (operator != null && !operator.matches("\\P{Cc}{1,128}")) {
             return Problems.violation(BAD_REQUEST, "operator", operator, "must be one line of 1 to 128 characters");
         }
-        var name = login == null ? operator : login.getName();
-        return response(quarantine.decide(id, wanted.get(), reason, name == null ? "unknown" : name));
+        var name = Caller.name(operator == null ? "unknown" : operator);
+        return response(quarantine.decide(id, wanted.get(), reason, name));
     }
 
     private static WebEndpointResponse<Object> response(Answer answer) {
