@@ -263,7 +263,7 @@ final class Rules {
                         Link.PROVIDER,
                         channel,
                         "The provider of %s fails".formatted(channel),
-                        "Its circuit is open. Its notifications wait; orders and the other channels go on."));
+                        "Its circuit has opened. Its notifications wait; orders and the other channels go on."));
     }
 
     private static <T> Stream<Stop> each(Map<String, T> byName, BiFunction<String, T, Optional<Stop>> rule) {

@@ -2,6 +2,7 @@ package io.highwater.console.shop;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /// What a process says of itself at `/actuator/health`.
@@ -9,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /// @param failing      its components that are `DOWN`, such as `db`
 /// @param stopped      why its listeners do not run
 /// @param waitingFor   what its listeners wait for: sentences that begin with `jdbc:` or `the broker`
-/// @param openCircuits the channels whose provider is not asked, because it fails
+/// @param openCircuits the channels whose provider has failed so often that its circuit opened
 public record Health(
         Answer answer, List<String> failing, List<String> stopped, List<String> waitingFor, List<String> openCircuits) {
     /// How the question was answered.
@@ -30,10 +31,12 @@ public record Health(
         JsonNode listeners = components.path("listeners").path("details");
         return new Health(
                 Answer.GIVEN,
-                namesWith(components, "status", "DOWN"),
+                namesWith(
+                        components,
+                        component -> component.path("status").asString("").equals("DOWN")),
                 texts(listeners.path("reasons")),
                 texts(listeners.path("waitingFor")),
-                namesWith(components.path("providers").path("details"), "circuitBreaker", "(FORCED_)?OPEN"));
+                namesWith(components.path("providers").path("details"), Health::isFailing));
     }
 
     public boolean isDown() {
@@ -47,9 +50,15 @@ public record Health(
                 || waitingFor.stream().anyMatch(what -> what.startsWith("jdbc:"));
     }
 
-    private static List<String> namesWith(JsonNode parts, String field, String pattern) {
+    /// A circuit that is half open says nothing by itself: it stays so until there is a message to send.
+    private static boolean isFailing(JsonNode provider) {
+        return provider.path("failing").asBoolean(false)
+                || provider.path("circuitBreaker").asString("").matches("(FORCED_)?OPEN");
+    }
+
+    private static List<String> namesWith(JsonNode parts, Predicate<JsonNode> condition) {
         return parts.propertyStream()
-                .filter(part -> part.getValue().path(field).asString("").matches(pattern))
+                .filter(part -> condition.test(part.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -14,7 +14,8 @@ class HealthTest {
               "db": {"status": "DOWN"},
               "listeners": {"status": "DOWN", "details": {"reasons": {"notification-service": "bad setting"}}},
               "providers": {"status": "CIRCUIT_OPEN", "details": {
-                "SMS": {"circuitBreaker": "OPEN"}, "EMAIL": {"circuitBreaker": "HALF_OPEN"}}}}}
+                "SMS": {"circuitBreaker": "OPEN"}, "EMAIL": {"circuitBreaker": "HALF_OPEN", "failing": false},
+                "PUSH": {"circuitBreaker": "HALF_OPEN", "failing": true}}}}}
             """));
 
         assertThat(health)
@@ -23,6 +24,6 @@ class HealthTest {
                         List.of("db", "listeners"),
                         List.of("bad setting"),
                         List.of(),
-                        List.of("SMS")));
+                        List.of("SMS", "PUSH")));
     }
 }
