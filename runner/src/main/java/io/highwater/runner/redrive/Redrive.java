@@ -7,6 +7,7 @@ import io.highwater.kafka.redrive.DeadLetterTopics;
 import io.highwater.runner.platform.PlatformException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -24,6 +26,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class Redrive {
     static final String AUDIT = DeadLetterTopics.AUDIT;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration NOTES_KEPT = Duration.ofDays(365);
 
     private final Map<String, Object> cluster;
     private final PrintStream out;
@@ -73,15 +76,31 @@ public final class Redrive {
             }
         }
         out.printf("%s dead letters %s written back to %s%n", sent, wish.dryRun() ? "would be" : "were", wish.topic());
+        if (!wish.dryRun()) {
+            trim(Instant.now().minus(NOTES_KEPT));
+        }
         return left == 0 ? 0 : 1;
     }
 
-    private List<DeadLetter> waiting(Wish wish) throws InterruptedException, ExecutionException {
+    /// Retention cannot do this: a letter whose note has expired would wait again.
+    void trim(Instant before) throws InterruptedException {
+        try (var admin = Admin.create(cluster);
+                var consumer = scanner()) {
+            new DeadLetterTopics(consumer, PATIENCE).trim(admin, before);
+        } catch (ExecutionException | KafkaException e) {
+            out.printf("old notes stay in %s: %s%n", AUDIT, e.getMessage());
+        }
+    }
+
+    private KafkaConsumer<byte[], byte[]> scanner() {
         var settings = new HashMap<>(cluster);
         settings.putAll(Scan.SETTINGS);
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private List<DeadLetter> waiting(Wish wish) throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(cluster);
-                var consumer =
-                        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                var consumer = scanner()) {
             var origins = DeadLetterTopics.origins(admin.listTopics().names().get());
             if (!origins.contains(wish.topic())) {
                 throw new PlatformException("'%s' has no dead letters; topics that have some: %s"

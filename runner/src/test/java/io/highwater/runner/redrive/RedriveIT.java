@@ -12,9 +12,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -24,9 +26,13 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RedriveIT {
     @TempDir
     static Path directory;
@@ -49,6 +55,7 @@ class RedriveIT {
     }
 
     @Test
+    @Order(1)
     void whatIsMeantComesBackOnceAsItWasAndWhatAlwaysFailsStays() throws Exception {
         bury("first", "no such column", "0");
         bury("second", "out of patience", "0");
@@ -76,6 +83,40 @@ class RedriveIT {
         assertThat(said.toString(UTF_8))
                 .contains("1 dead letters would be written back", "stays: it was written back 3 times")
                 .doesNotContain("out of patience");
+    }
+
+    /// Goes on with the three letters above, of which the first is settled.
+    @Test
+    @Order(2)
+    void oldNotesGoWithTheirLettersAndNeverBeforeThem() throws Exception {
+        bury("fourth", "no such table", "0");
+        redrive(new Wish("orders", "no such table", 1_000, false, "behind two that wait"));
+        assertThat(read(Redrive.AUDIT)).hasSize(2);
+
+        new Redrive(cluster(), new PrintStream(said, true, UTF_8))
+                .trim(Instant.now().plusSeconds(3_600));
+
+        assertThat(read("orders-dlt"))
+                .map(letter -> new String(letter.value(), UTF_8))
+                .containsExactly("second", "third", "fourth");
+        assertThat(read(Redrive.AUDIT))
+                .map(note -> new String(note.key(), UTF_8))
+                .containsExactly("orders-dlt-0@3");
+    }
+
+    @Test
+    @Order(3)
+    void aNoteHidesNoLetterOfATopicThatWasCreatedAgain() throws Exception {
+        try (var admin = Admin.create(cluster())) {
+            admin.deleteTopics(List.of("orders-dlt")).all().get();
+        }
+        for (int letter = 0; letter < 4; letter++) {
+            bury("new", "no such row", "0");
+        }
+
+        redrive(new Wish("orders", "", 1_000, true, ""));
+
+        assertThat(said.toString(UTF_8)).contains("4 dead letters would be written back");
     }
 
     @Test

@@ -1,14 +1,20 @@
 package io.highwater.kafka.redrive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.kafka.Scan;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /// The topics `<origin>-dlt`. A letter in them waits until the topic [#AUDIT] has a note about it.
 ///
@@ -38,20 +44,74 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
         var scan = new Scan(consumer, patience);
         var letters =
                 scan.wholeOf(origins.stream().map(origin -> origin + SUFFIX).toList());
-        var done = new HashSet<String>();
+        var notedAtMs = new HashMap<String, Long>();
         var unreadNotes = scan.read(scan.wholeOf(List.of(AUDIT)), note -> {
-            if (note.key() != null) {
-                done.add(new String(note.key(), UTF_8));
-            }
+            Place.of(note)
+                    .filter(place -> place.isAmong(letters))
+                    .ifPresent(place -> notedAtMs.merge(place.toString(), note.timestamp(), Math::max));
             return true;
         });
         if (!unreadNotes.isEmpty()) {
             return false;
         }
-        var unread = scan.read(letters, message -> {
-            var letter = new DeadLetter(message);
-            return done.contains(letter.place()) || visitor.test(letter);
-        });
+        var unread = scan.read(letters, letter -> isSettled(letter, notedAtMs) || visitor.test(new DeadLetter(letter)));
         return unread.isEmpty();
+    }
+
+    /// Deletes the notes from before a time, and the letters that they settled. A log loses only its beginning, so a
+    /// letter that waits keeps the later ones of its partition, and their notes.
+    ///
+    /// @param admin needs DELETE on the topics
+    /// @throws ExecutionException when the cluster refuses; no settled letter waits again because of that
+    public void trim(Admin admin, Instant before) throws InterruptedException, ExecutionException {
+        var scan = new Scan(consumer, patience);
+        var notes = scan.wholeOf(List.of(AUDIT));
+        var notedAtMs = new HashMap<String, Long>();
+        var topics = new HashSet<String>();
+        var unread = scan.read(notes, note -> {
+            boolean isOld = note.timestamp() < before.toEpochMilli();
+            Place.of(note).filter(_ -> isOld).ifPresent(place -> {
+                notedAtMs.merge(place.toString(), note.timestamp(), Math::max);
+                topics.add(place.partition().topic());
+            });
+            return isOld;
+        });
+        if (!unread.isEmpty()) {
+            return;
+        }
+        deleteWhile(admin, scan, scan.wholeOf(topics), letter -> isSettled(letter, notedAtMs));
+        var left = scan.wholeOf(topics);
+        deleteWhile(
+                admin,
+                scan,
+                notes,
+                note -> note.timestamp() < before.toEpochMilli()
+                        && Place.of(note).filter(place -> place.isAmong(left)).isEmpty());
+    }
+
+    /// A note from before the letter is about the one that had its place before the topic was deleted.
+    private static boolean isSettled(ConsumerRecord<byte[], byte[]> letter, Map<String, Long> notedAtMs) {
+        return notedAtMs.getOrDefault(new DeadLetter(letter).place(), Long.MIN_VALUE) >= letter.timestamp();
+    }
+
+    private static void deleteWhile(
+            Admin admin,
+            Scan scan,
+            Map<TopicPartition, Scan.Range> ranges,
+            Predicate<ConsumerRecord<byte[], byte[]>> isOver)
+            throws InterruptedException, ExecutionException {
+        var cuts = new HashMap<TopicPartition, RecordsToDelete>();
+        scan.read(ranges, record -> {
+            boolean goes = isOver.test(record);
+            if (goes) {
+                cuts.put(
+                        new TopicPartition(record.topic(), record.partition()),
+                        RecordsToDelete.beforeOffset(record.offset() + 1));
+            }
+            return goes;
+        });
+        if (!cuts.isEmpty()) {
+            admin.deleteRecords(cuts).all().get();
+        }
     }
 }

@@ -1,0 +1,36 @@
+package io.highwater.kafka.redrive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.kafka.Scan;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/// Where a dead letter lies. Its text is that of [DeadLetter#place], and the key of a note.
+record Place(TopicPartition partition, long offset) {
+    private static final Pattern TEXT = Pattern.compile("([-.\\w]{1,245}-dlt)-(\\d{1,9})@(\\d{1,18})");
+
+    /// Empty for a record that is no note.
+    static Optional<Place> of(ConsumerRecord<byte[], byte[]> note) {
+        return Optional.ofNullable(note.key())
+                .map(key -> TEXT.matcher(new String(key, UTF_8)))
+                .filter(Matcher::matches)
+                .map(found -> new Place(
+                        new TopicPartition(found.group(1), Integer.parseInt(found.group(2))),
+                        Long.parseLong(found.group(3))));
+    }
+
+    boolean isAmong(Map<TopicPartition, Scan.Range> letters) {
+        Scan.Range range = letters.get(partition);
+        return range != null && offset >= range.start() && offset < range.end();
+    }
+
+    @Override
+    public String toString() {
+        return partition + "@" + offset;
+    }
+}
