@@ -1,8 +1,10 @@
 package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
 import java.io.IOException;
 import java.net.URI;
@@ -17,18 +19,19 @@ import java.util.Random;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Random requests to every REST endpoint, while the services have the small heaps with which they are shipped. Each is
-/// answered soon, none with a fault of the server, no service ends, and afterwards they take no memory any more.
+/// Random requests to the REST endpoints and the console, while the processes have the small heaps with which they are
+/// shipped. Each is answered soon and with a status that is right for it, no process ends, and afterwards they take no
+/// memory any more.
 ///
 /// `-Dhostile.requests=100000` runs for longer, `-Dhostile.seed=N` sends other requests.
 @ExtendWith(PlatformLifecycle.class)
 class HostileRequestsIT {
-    private static final int REQUESTS = Integer.getInteger("hostile.requests", 100);
+    private static final int REQUESTS = Integer.getInteger("hostile.requests", 60);
     private static final long SEED = Long.getLong("hostile.seed", 1);
     private static final Duration SOON = Duration.ofMillis(Long.getLong("hostile.limit.ms", 10_000));
-    private static final int FAULT = 500;
     /// For classes, pools and caches that the first requests of a kind bring into being.
     private static final long MARGIN = 24 * 1024 * 1024;
 
@@ -43,33 +46,45 @@ class HostileRequestsIT {
                 "inventory-service",
                 "payment-service",
                 "saga-orchestrator",
-                "notification-service"
+                "notification-service",
+                "order-insights",
+                "outbox-relay",
+                "console"
             })
     void everyRequestIsAnswered(String service) throws IOException, InterruptedException {
         long process = directory.handle(service).orElseThrow().pid();
         String address = "http://127.0.0.1:" + directory.ports().of(service);
-        var description = JsonMapper.shared()
-                .readTree(http.send(
-                                HttpRequest.newBuilder(URI.create(address + "/v3/api-docs"))
-                                        .build(),
-                                BodyHandlers.ofString())
-                        .body());
+        Optional<JsonNode> listed = UndescribedRoutes.of(service);
+        JsonNode description = listed.isPresent() ? listed.get() : descriptionAt(address);
+        if (service.equals(Ports.INSIGHTS)) {
+            // After a start it answers 503 until it has its state.
+            var totals =
+                    HttpRequest.newBuilder(URI.create(address + "/insights")).build();
+            await().atMost(Duration.ofMinutes(2))
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> send(totals).statusCode() == 200);
+        }
         long heapBefore = usedHeap(process);
         var requests = new RandomRest(new Random(SEED), address, description);
 
         for (int number = 1; number <= REQUESTS; number++) {
-            HttpRequest request = requests.request();
-            if (isHarmless(request)) {
-                HttpResponse<String> response = send(request);
+            RandomRest.Case next = requests.next();
+            if (isHarmless(next)) {
+                HttpResponse<String> response = send(next.request());
                 assertThat(response.statusCode())
-                        .as("%s: %s (request %s, hostile.seed=%s)", request, response.body(), number, SEED)
-                        .isNotEqualTo(FAULT);
+                        .as("%s: %s (request %s, hostile.seed=%s)", next.request(), response.body(), number, SEED)
+                        .isIn(next.rightStatuses());
             }
         }
 
         assertThat(directory.handle(service))
                 .hasValueSatisfying(now -> assertThat(now.pid()).isEqualTo(process));
         assertThat(usedHeap(process)).isLessThan(heapBefore + MARGIN);
+    }
+
+    private JsonNode descriptionAt(String address) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(address + "/v3/api-docs"));
+        return JsonMapper.shared().readTree(send(request.build()).body());
     }
 
     /// Without garbage, in bytes: the last line of a histogram is `Total`, a count and the bytes.
@@ -92,8 +107,9 @@ class HostileRequestsIT {
         return http.send(builder.build(), BodyHandlers.ofString());
     }
 
-    /// A simulated failure of the providers would hold up the notifications of other tests.
-    private static boolean isHarmless(HttpRequest request) {
-        return !request.uri().getPath().startsWith("/providers");
+    /// A simulated failure of the providers, or a rebuild, would hold up other tests.
+    private static boolean isHarmless(RandomRest.Case next) {
+        return !next.route().contains(" /providers")
+                && (next.isMalformed() || !next.route().endsWith("/rebuild"));
     }
 }

@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// Requests to every operation that a service's OpenAPI description names, with random parameters and bodies: the
-/// fields are right, the values mostly not.
+/// Requests to every operation that an OpenAPI description names, with random parameters and bodies: the fields are
+/// right, the values mostly not. Each comes with the statuses that are right for it.
 final class RandomRest {
     private static final List<String> TEXTS = List.of(
             "",
@@ -42,7 +45,10 @@ final class RandomRest {
             "{}");
     private static final int MAX_DEPTH = 4;
     private static final int LARGE = 200_000;
-    private static final Pattern VARIABLE = Pattern.compile("\\{[^}]+}");
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
+    private static final int UNPROCESSABLE = 422;
 
     private final RandomGenerator random;
     private final String address;
@@ -50,6 +56,10 @@ final class RandomRest {
     private final List<Operation> operations = new ArrayList<>();
 
     private record Operation(String method, String path, JsonNode description) {}
+
+    /// @param route       the method and the path of its operation, with the names of the variables
+    /// @param isMalformed whether it must be refused, whatever the service has stored
+    record Case(String route, HttpRequest request, boolean isMalformed, Set<Integer> rightStatuses) {}
 
     /// @param address     of the service, `http://host:port`
     /// @param description its `/v3/api-docs`
@@ -65,33 +75,81 @@ final class RandomRest {
         }
     }
 
-    HttpRequest request() {
+    Case next() {
         Operation operation = operations.get(random.nextInt(operations.size()));
-        String path = VARIABLE.matcher(operation.path).replaceAll(_ -> encoded(text().isEmpty() ? "a" : text()));
-        var query = new ArrayList<String>();
+        String path = operation.path;
+        var query = new StringJoiner("&", "?", "").setEmptyValue("");
+        boolean isMalformed = false;
         for (JsonNode parameter : operation.description.path("parameters")) {
-            if (parameter.path("in").asString().equals("query") && random.nextBoolean()) {
-                query.add(parameter.path("name").asString() + "=" + encoded(text()));
+            String name = parameter.path("name").asString();
+            String place = parameter.path("in").asString();
+            String text = text();
+            if (place.equals("path")) {
+                // An empty segment would be another route.
+                path = path.replace("{" + name + "}", encoded(text.isEmpty() ? "a" : text));
+            } else if (place.equals("query") && (parameter.path("required").asBoolean(false) || random.nextBoolean())) {
+                query.add(name + "=" + encoded(text));
+            } else {
+                continue;
             }
+            isMalformed |= !text.isBlank() && !fits(text, parameter.path("schema"));
         }
         JsonNode schema = operation.description.at("/requestBody/content/application~1json/schema");
-        return HttpRequest.newBuilder(
-                        URI.create(address + path + (query.isEmpty() ? "" : "?" + String.join("&", query))))
+        var body = BodyPublishers.noBody();
+        if (!schema.isMissingNode()) {
+            Optional<String> broken = brokenBody();
+            isMalformed |= broken.isPresent();
+            body = BodyPublishers.ofString(broken.orElseGet(() -> body(schema)));
+        }
+        var request = HttpRequest.newBuilder(URI.create(address + path + query))
                 .header("Content-Type", "application/json")
-                .method(
-                        operation.method,
-                        schema.isMissingNode() ? BodyPublishers.noBody() : BodyPublishers.ofString(body(schema)))
-                .build();
+                .method(operation.method, body);
+        return new Case(
+                operation.method + " " + operation.path,
+                request.build(),
+                isMalformed,
+                rightStatuses(operation, isMalformed));
+    }
+
+    private static Set<Integer> rightStatuses(Operation operation, boolean isMalformed) {
+        var right = new TreeSet<>(Set.of(BAD_REQUEST));
+        if (operation.path.contains("{")) {
+            right.add(NOT_FOUND);
+        }
+        if (!isMalformed) {
+            operation.description.path("responses").propertyNames().stream()
+                    .filter(status -> status.matches("[234]\\d\\d"))
+                    .forEach(status -> right.add(Integer.valueOf(status)));
+            if (!operation.method.equals("GET")) {
+                right.addAll(Set.of(CONFLICT, UNPROCESSABLE));
+            }
+        }
+        return right;
+    }
+
+    /// False only where the description leaves no doubt.
+    private static boolean fits(String text, JsonNode schema) {
+        return switch (schema.path("format").asString(schema.path("type").asString(""))) {
+            case "uuid" -> text.matches("[-0-9a-f]{36}");
+            case "integer", "int32", "int64" -> text.matches("-?\\d{1,18}");
+            case "boolean" -> text.matches("true|0");
+            // No text of the list is a time.
+            case "date-time" -> false;
+            default -> true;
+        };
+    }
+
+    private Optional<String> brokenBody() {
+        return switch (random.nextInt(12)) {
+            case 0 -> Optional.of("[".repeat(LARGE));
+            case 1 -> Optional.of("{\"x\": \"" + "x".repeat(LARGE * 10) + "\"}");
+            case 2 -> Optional.of("[" + "{},".repeat(LARGE) + "{}]");
+            default -> Optional.empty();
+        };
     }
 
     private String body(JsonNode schema) {
-        return switch (random.nextInt(12)) {
-            case 0 -> "";
-            case 1 -> "[".repeat(LARGE);
-            case 2 -> "{\"x\": \"" + "x".repeat(LARGE * 10) + "\"}";
-            case 3 -> "[" + "{},".repeat(LARGE) + "{}]";
-            default -> value(schema, 0).toString();
-        };
+        return random.nextInt(9) == 0 ? "" : value(schema, 0).toString();
     }
 
     private JsonNode value(JsonNode given, int depth) {
