@@ -15,6 +15,7 @@ import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.Signals;
 import io.highwater.runner.secure.Tokens;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -62,7 +63,28 @@ class ConsoleIT {
     }
 
     @Test
-    void aDeadLetterIsRedrivenOnceThoughTwoOperatorsConfirm() throws Exception {
+    void theTokenAndTheAclsOfTheConsoleSufficeForEveryPage() {
+        page.navigate("/");
+        assertThat(page.locator("#stops")).containsText("Nothing stops the flow");
+
+        Map.of(
+                        "/relay", "No row is in the quarantine",
+                        "/insights", "Best sellers",
+                        "/cluster", "the controller is",
+                        "/cluster/brokers/1", "static broker config",
+                        "/cluster/topics", "KiB",
+                        "/cluster/topics/orders_events", "retention.ms",
+                        "/cluster/group?name=saga-orchestrator", "saga_replies-0")
+                .forEach((path, text) -> await().atMost(Duration.ofMinutes(2))
+                        .pollDelay(Duration.ZERO)
+                        .pollInSameThread()
+                        .untilAsserted(() -> assertThat(page.request().get(path).text())
+                                .contains(text)
+                                .doesNotContain("class=\"problem\"")));
+    }
+
+    @Test
+    void aDeadLetterIsRedrivenOnceThoughTwoOperatorsConfirmAndThenDiscarded() throws Exception {
         String key = UUID.randomUUID().toString();
         var broken = new ProducerRecord<>("payment_commands", key.getBytes(UTF_8), "{\"sagaId\": ".getBytes(UTF_8));
         broken.headers().add("ce_type", "CapturePayment.v1".getBytes(UTF_8)).add("ce_id", key.getBytes(UTF_8));
@@ -98,6 +120,13 @@ class ConsoleIT {
         assertThat(page.locator("#audit")).containsText(Pattern.compile("olga.*the service is corrected"));
         page.navigate("/cluster/topics/payment_commands/records");
         assertThat(page.locator("#records li:has-text('%s')".formatted(key))).hasCount(2);
+
+        // It has failed again.
+        page.navigate("/attention");
+        page.locator("#pile-payment_commands").getByText("Discard…").click();
+        confirm(page, "it is no command");
+        assertThat(page.locator(".notice")).containsText("Discarded");
+        assertThat(page.locator("#pile-payment_commands")).hasCount(0);
     }
 
     @Test
@@ -105,6 +134,7 @@ class ConsoleIT {
         try (var _ = frozen(Ports.INVENTORY)) {
             String order = shop.place("bob", "book", 1);
             page.navigate("/orders/" + order);
+            assertThat(page.locator(".steps [data-state=IN_FLIGHT]")).containsText("attempt 1 · retry or time-out in");
             page.getByText("Retry…").click();
             page.getByText("Suspend").click();
             assertThat(page.locator("h1")).hasText("Suspend");
@@ -120,6 +150,7 @@ class ConsoleIT {
             assertThat(page.locator("#timeline")).containsText("by olga · the warehouse is closed");
         }
         assertThat(page.locator("#status")).hasText("rejected");
+        assertThat(page.locator(".steps li").last()).containsText("will not run");
     }
 
     @Test
