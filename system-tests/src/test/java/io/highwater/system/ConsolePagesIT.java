@@ -60,7 +60,7 @@ class ConsolePagesIT {
         page = browser.newVisitor();
         Addresses.in(platform.directory())
                 .token()
-                .ifPresent(token -> page.setExtraHTTPHeaders(Map.of("Authorization", "Bearer " + token)));
+                .ifPresent(token -> page.context().setExtraHTTPHeaders(Map.of("Authorization", "Bearer " + token)));
     }
 
     /// A list does not change under the pointer.
