@@ -87,12 +87,13 @@ groups:
           summary: "{{ $value }} notifications were given up"
           look: "GET /dlq?status=PARKED of the notification-service"
 
+      # The circuit itself is open for seconds at a time, between its trials.
       - alert: ProviderCut
-        expr: resilience4j_circuitbreaker_state{state="open"} == 1
+        expr: max by (channel) (notification_provider_failing) == 1
         for: 1m
         labels: {severity: warning, link: provider}
         annotations:
-          summary: "{{ $labels.name }} fails so often that its circuit is open; messages wait"
+          summary: "the provider of {{ $labels.channel }} fails so often that its circuit opens; messages wait"
           look: "the provider; GET /notifications?status=RETRYING of the notification-service"
 
   - name: messages

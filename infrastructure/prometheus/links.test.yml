@@ -86,7 +86,7 @@ tests:
   - name: a provider fails
     interval: 15s
     input_series:
-      - {series: 'resilience4j_circuitbreaker_state{name="email", state="open"}', values: 1x24}
+      - {series: 'notification_provider_failing{channel="EMAIL"}', values: 1x24}
       - {series: 'notification_dlq_depth{status="DEAD_LETTERED"}', values: 0+1x24}
     promql_expr_test:
       - expr: group by (alertname, link) (last_over_time(ALERTS{alertstate="firing"}[5m]))

@@ -11,6 +11,7 @@ import io.highwater.notification.channel.Providers.Call;
 import io.highwater.notification.channel.SendResult;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeoutException;
@@ -23,12 +24,18 @@ import org.slf4j.MDC;
 ///
 /// Thread-safety: any thread; the call itself runs on another one, so that it can be left behind.
 final class GuardedProvider {
+    /// Without calls for so long, nothing is known of a provider any more.
+    private static final Duration MEMORY = Duration.ofMinutes(5);
+
     private final Provider provider;
     private final Bulkhead bulkhead;
     private final RateLimiter rateLimiter;
     private final CircuitBreaker circuitBreaker;
     private final TimeLimiter timeLimiter;
     private final ExecutorService callers;
+
+    /// By the breaker's clock; empty unless the last call has failed.
+    private volatile OptionalLong failedAt = OptionalLong.empty();
 
     GuardedProvider(
             Provider provider,
@@ -49,6 +56,7 @@ final class GuardedProvider {
     ///
     /// @param circuitBreaker     `CLOSED`, `OPEN`, `HALF_OPEN`
     /// @param failureRatePercent of the last calls; -1 while there are too few to tell
+    /// @param failing            see [GuardedProvider#isFailing]
     record Guards(
             String provider,
             CircuitBreaker.State circuitBreaker,
@@ -56,11 +64,22 @@ final class GuardedProvider {
             int callsUnderWay,
             int mostCallsUnderWay,
             int callsLeftThisSecond,
-            long timeLimitMs) {
-        /// Half open is not: it stays so until there is a message to send.
-        boolean isOpen() {
-            return circuitBreaker == CircuitBreaker.State.OPEN || circuitBreaker == CircuitBreaker.State.FORCED_OPEN;
-        }
+            long timeLimitMs,
+            boolean failing) {}
+
+    /// An open circuit is half open after seconds, and stays so until there is a message to try. The provider counts
+    /// as failing until such a trial succeeds.
+    boolean isFailing() {
+        return switch (circuitBreaker.getState()) {
+            case OPEN, FORCED_OPEN -> true;
+            case HALF_OPEN -> failedAt.stream().anyMatch(this::isRecent);
+            case CLOSED, DISABLED, METRICS_ONLY -> false;
+        };
+    }
+
+    private boolean isRecent(long timestamp) {
+        return circuitBreaker.getCurrentTimestamp() - timestamp
+                < circuitBreaker.getTimestampUnit().convert(MEMORY);
     }
 
     Guards guards() {
@@ -72,7 +91,8 @@ final class GuardedProvider {
                 calls.getMaxAllowedConcurrentCalls() - calls.getAvailableConcurrentCalls(),
                 calls.getMaxAllowedConcurrentCalls(),
                 rateLimiter.getMetrics().getAvailablePermissions(),
-                timeLimit().toMillis());
+                timeLimit().toMillis(),
+                isFailing());
     }
 
     Optional<String> objectionTo(String address) {
@@ -117,9 +137,15 @@ final class GuardedProvider {
         }
         var start = circuitBreaker.getCurrentTimestamp();
         var result = inDoubt && !provider.channel().resentInDoubt() ? askThenSend(message) : sendInTime(message);
-        circuitBreaker.onResult(
-                circuitBreaker.getCurrentTimestamp() - start, circuitBreaker.getTimestampUnit(), result);
+        var end = circuitBreaker.getCurrentTimestamp();
+        failedAt = isProvidersFault(result) ? OptionalLong.of(end) : OptionalLong.empty();
+        circuitBreaker.onResult(end - start, circuitBreaker.getTimestampUnit(), result);
         return new Call.Answered(result);
+    }
+
+    /// A refused address says nothing about the provider's health.
+    static boolean isProvidersFault(Object result) {
+        return result instanceof SendResult.Retryable || result instanceof SendResult.Unknown;
     }
 
     private SendResult askThenSend(OutboundMessage message) {

@@ -16,7 +16,7 @@ import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.Providers;
-import io.highwater.notification.channel.SendResult;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -54,6 +54,11 @@ class GuardedProviders implements Providers, AutoCloseable {
         TaggedBulkheadMetrics.ofBulkheadRegistry(bulkheads).bindTo(meters);
         TaggedTimeLimiterMetrics.ofTimeLimiterRegistry(timeLimiters).bindTo(meters);
         providers.forEach(provider -> this.providers.put(provider.channel(), guard(provider)));
+        this.providers.forEach((channel, provider) -> Gauge.builder(
+                        "notification.provider.failing", provider, guarded -> guarded.isFailing() ? 1 : 0)
+                .description("1 from the opening of a provider's circuit until a call succeeds")
+                .tag("channel", channel.name())
+                .register(meters));
     }
 
     @Override
@@ -128,13 +133,8 @@ class GuardedProviders implements Providers, AutoCloseable {
                 .permittedNumberOfCallsInHalfOpenState(3)
                 .waitDurationInOpenState(settings.openFor())
                 .automaticTransitionFromOpenToHalfOpenEnabled(true)
-                .recordResult(GuardedProviders::isProvidersFault)
+                .recordResult(GuardedProvider::isProvidersFault)
                 .build();
-    }
-
-    /// A refused address says nothing about the provider's health.
-    private static boolean isProvidersFault(Object result) {
-        return result instanceof SendResult.Retryable || result instanceof SendResult.Unknown;
     }
 
     private static RateLimiterConfig rateLimiter(GuardSettings settings) {

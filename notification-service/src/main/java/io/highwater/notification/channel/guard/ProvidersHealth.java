@@ -5,8 +5,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.stereotype.Component;
 
-/// Component `providers` of `/actuator/health`: each channel's provider and its guards. `CIRCUIT_OPEN` while one is
-/// not asked because it fails; the service itself is well all the same, and its own status says so.
+/// Component `providers` of `/actuator/health`: each channel's provider and its guards. `CIRCUIT_OPEN` while one
+/// fails; the service itself is well all the same, and its own status says so.
 @Component("providersHealthIndicator")
 class ProvidersHealth implements HealthIndicator {
     private static final Status CIRCUIT_OPEN =
@@ -21,7 +21,7 @@ class ProvidersHealth implements HealthIndicator {
     @Override
     public Health health() {
         var guards = providers.guards();
-        var health = guards.values().stream().anyMatch(GuardedProvider.Guards::isOpen)
+        var health = guards.values().stream().anyMatch(GuardedProvider.Guards::failing)
                 ? Health.status(CIRCUIT_OPEN)
                 : Health.up();
         guards.forEach((channel, state) -> health.withDetail(channel.name(), state));

@@ -1,6 +1,7 @@
 package io.highwater.notification.channel.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.LookUp;
@@ -25,6 +26,7 @@ class GuardedProvidersTest {
     private static final SendResult SENT = new SendResult.Sent("ref");
     private static final SendResult BUSY = new SendResult.Retryable("busy");
 
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Script push = new Script(Channel.PUSH);
     private final Script sms = new Script(Channel.SMS);
 
@@ -37,6 +39,22 @@ class GuardedProvidersTest {
             assertThat(guarded.room(Channel.SMS)).isZero();
             assertThat(guarded.send(Channel.SMS, MESSAGE, false)).isEqualTo(new Call.Held("circuit breaker open"));
             assertThat(sms.sends).hasValue(4);
+        }
+    }
+
+    @Test
+    void aProviderCountsAsFailingUntilATrialSucceeds() {
+        sms.send = () -> BUSY;
+        try (var guarded = guarded(Duration.ofMillis(1))) {
+            IntStream.range(0, 4).forEach(_ -> guarded.send(Channel.SMS, MESSAGE, false));
+            await().until(() -> guarded.room(Channel.SMS) == 1);
+            assertThat(failing(Channel.SMS)).isOne();
+            assertThat(failing(Channel.PUSH)).isZero();
+
+            sms.send = () -> SENT;
+            guarded.send(Channel.SMS, MESSAGE, false);
+
+            assertThat(failing(Channel.SMS)).isZero();
         }
     }
 
@@ -126,8 +144,19 @@ class GuardedProvidersTest {
     }
 
     private GuardedProviders guarded() {
-        var settings = new GuardSettings(2, 100, Duration.ofMillis(100), 50, 4, Duration.ofMinutes(1));
-        return new GuardedProviders(List.of(push, sms), settings, new SimpleMeterRegistry());
+        return guarded(Duration.ofMinutes(1));
+    }
+
+    private GuardedProviders guarded(Duration openFor) {
+        var settings = new GuardSettings(2, 100, Duration.ofMillis(100), 50, 4, openFor);
+        return new GuardedProviders(List.of(push, sms), settings, meters);
+    }
+
+    private double failing(Channel channel) {
+        return meters.get("notification.provider.failing")
+                .tag("channel", channel.name())
+                .gauge()
+                .value();
     }
 
     /// Does as told and counts.
