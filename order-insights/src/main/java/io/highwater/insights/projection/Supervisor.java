@@ -1,5 +1,6 @@
 package io.highwater.insights.projection;
 
+import io.highwater.rest.OwnHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -39,6 +41,12 @@ public final class Supervisor implements AutoCloseable {
 
     Supervisor(InsightsSettings settings) {
         this.settings = settings;
+    }
+
+    /// Other instances ask this one under that name.
+    @Bean
+    static OwnHost advertisedHost(InsightsSettings settings) {
+        return new OwnHost(settings.insights().advertisedHost());
     }
 
     public View view() {

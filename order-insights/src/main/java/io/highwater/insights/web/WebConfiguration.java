@@ -2,12 +2,10 @@ package io.highwater.insights.web;
 
 import io.highwater.insights.projection.Supervisor;
 import io.highwater.insights.projection.View;
-import io.highwater.rest.OwnHost;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -42,12 +40,6 @@ class WebConfiguration {
                         .serving()
                         .map(serving -> (double) serving.progress().offsetsBehind())
                         .orElse(Double.NaN))::register;
-    }
-
-    /// Other instances ask this one under that name.
-    @Bean
-    OwnHost advertisedHost(@Value("${highwater.insights.advertised-host}") String name) {
-        return new OwnHost(name);
     }
 
     /// An id of a user may contain a slash, which is `%2F` in a path.

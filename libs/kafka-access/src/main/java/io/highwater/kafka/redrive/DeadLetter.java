@@ -81,8 +81,12 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
                 reason,
                 "action",
                 action);
+        // A note counts only if it is not older than its letter, whose writer's clock may be ahead.
+        long timestamp = Math.max(System.currentTimeMillis(), message.timestamp());
         producer.send(new ProducerRecord<>(
                         DeadLetterTopics.AUDIT,
+                        null,
+                        timestamp,
                         place().getBytes(UTF_8),
                         JsonMapper.shared().writeValueAsBytes(note)))
                 .get();
