@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,11 +31,6 @@ class ClassArchiveIT {
     @ValueSource(strings = {Ports.ORDER, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
     void afterARestartTheServicesWithJpaShareOneArchive(String service) throws IOException {
         assertThat(archivesOf(service)).containsExactly("order-service");
-    }
-
-    @Test
-    void theOrchestratorHasAnArchiveOfItsOwn() throws IOException {
-        assertThat(archivesOf(Ports.SAGA)).containsExactly("saga-orchestrator");
     }
 
     private List<String> archivesOf(String service) throws IOException {

@@ -23,6 +23,10 @@ final class Installed {
         return isGate() || onThePath("curl").isPresent();
     }
 
+    static boolean hasPromtool() {
+        return isGate() || onThePath("promtool").isPresent();
+    }
+
     private static boolean isGate() {
         return System.getenv("CI") != null;
     }

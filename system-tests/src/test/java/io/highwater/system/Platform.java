@@ -134,12 +134,13 @@ final class Platform implements AutoCloseable {
         if (!directory().secrets().isSecured()) {
             awaitClassArchive();
             run(Duration.ofMinutes(2), List.of("down"));
-            up(true, false);
+            // The other archives would cost more than they save before the tests end.
+            up("--secure", "--connect=false", "--no-class-archives");
         }
         return this;
     }
 
-    /// The first one, from which six services start with half of the work.
+    /// The first one, from which five services start with half of the work.
     private void awaitClassArchive() {
         await().alias("the runner has archived the classes of order-service")
                 .atMost(START)
@@ -171,20 +172,14 @@ final class Platform implements AutoCloseable {
     private static Platform start(Path data, int portOffset, Cluster cluster, boolean withConnect) {
         System.out.println("The platform runs on: " + cluster.name());
         var platform = new Platform(data, portOffset, cluster);
-        platform.up(Boolean.getBoolean("platform.secure"), withConnect);
+        platform.up("--secure=" + Boolean.getBoolean("platform.secure"), "--connect=" + withConnect);
         return platform;
     }
 
-    private void up(boolean isSecure, boolean withConnect) {
-        Result up = run(
-                START,
-                List.of(
-                        "up",
-                        "--detach",
-                        "--secure=" + isSecure,
-                        "--connect=" + withConnect,
-                        "--health-timeout",
-                        HEALTH_TIMEOUT_SECONDS));
+    private void up(String... options) {
+        var arguments = new ArrayList<>(List.of("up", "--detach", "--health-timeout", HEALTH_TIMEOUT_SECONDS));
+        arguments.addAll(List.of(options));
+        Result up = run(START, arguments);
         if (up.exitCode() != 0) {
             close();
         }

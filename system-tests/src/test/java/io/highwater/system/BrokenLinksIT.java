@@ -1,0 +1,227 @@
+package io.highwater.system;
+
+import static io.highwater.contracts.Topics.PAYMENT_COMMANDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.runner.platform.Ports;
+import io.highwater.runner.platform.Signals;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// The flow of an order is stopped at each link in turn. Health, the alert rules and the console name that link and no
+/// other, and the order is shipped once the link is back.
+@EnabledIf(value = "io.highwater.system.Installed#hasPromtool", disabledReason = "needs the package prometheus")
+@EnabledIfSystemProperty(named = "system.cluster", matches = "bundled", disabledReason = "needs the bundled brokers")
+@DisabledIfEnvironmentVariable(
+        named = "HIGHWATER_BOOTSTRAP_SERVERS",
+        matches = ".+",
+        disabledReason = "needs the bundled brokers")
+@ExtendWith(PlatformLifecycle.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BrokenLinksIT {
+    private static final String CUSTOMER = "links";
+
+    /// Secured, because an ACL stops exactly one topic or consumer.
+    private final Platform platform = Platform.running().secured();
+
+    private final Shop shop = Shop.of(platform);
+
+    @AutoClose
+    private final Witnesses witnesses = new Witnesses(platform);
+
+    @AutoClose
+    private final Admin admin = Admin.create(platform.kafka());
+
+    private Map<String, Optional<String>> metricsBefore = Map.of();
+
+    /// How a link is named.
+    ///
+    /// @param health  a pattern for each line of [Witnesses#health]
+    /// @param link    the label of the alert
+    /// @param console a pattern for the one line of [Witnesses#console]
+    private record Named(String health, String link, String alert, String console) {}
+
+    @BeforeAll
+    void theCustomerHasCredit() throws InterruptedException {
+        shop.client().setCredit(CUSTOMER, 1_000_000);
+    }
+
+    @BeforeEach
+    void nothingIsBlamed() {
+        patiently().untilAsserted(() -> {
+            assertThat(witnesses.health()).isEmpty();
+            assertThat(witnesses.console("/attention")).isEmpty();
+            metricsBefore = witnesses.metrics();
+            assertThat(metricsBefore.values()).allMatch(Optional::isPresent);
+        });
+    }
+
+    @Test
+    void aService() throws Exception {
+        anOrderWaitsFor(
+                frozen(Ports.PAYMENT),
+                new Named("payment-service does not answer", "service", "ServiceDown", "service payment-service"));
+    }
+
+    @Test
+    void aDatabase() throws Exception {
+        anOrderWaitsFor(
+                closed("payments"),
+                new Named(
+                        "payment-service (db DOWN|listeners WAITING .*jdbc:).*|outbox-relay relay DOWN .*payments.*",
+                        "database",
+                        "DatabaseUnavailable",
+                        "database payments"));
+    }
+
+    @Test
+    void aSourceOfTheRelay() throws Exception {
+        witnesses.send(Ports.RELAY, "POST", "/actuator/relay/payments", "{\"action\": \"pause\"}");
+
+        anOrderWaitsFor(
+                () -> witnesses.send(Ports.RELAY, "POST", "/actuator/relay/payments", "{\"action\": \"resume\"}"),
+                new Named(
+                        "outbox-relay relay DOWN .*\"payments\":\"HALT[^\"]* paused.*",
+                        "relay",
+                        "RelaySourcePaused",
+                        "source payments"));
+    }
+
+    @Test
+    void aTopic() throws Exception {
+        var creation = denied("*", AclOperation.CREATE, ResourceType.TOPIC, PAYMENT_COMMANDS);
+        admin.deleteTopics(List.of(PAYMENT_COMMANDS)).all().get();
+
+        anOrderWaitsFor(
+                creation, new Named(".*payment_commands.*", "topic", "RelayWaitsForTopic", "topic payment_commands"));
+    }
+
+    @Test
+    void theMajorityOfTheBrokers() throws Exception {
+        anOrderWaitsFor(
+                frozen("broker-2", "broker-3"),
+                new Named(".*(broker|cluster).*", "broker", "NoController", "brokers .*"));
+    }
+
+    @Test
+    void aConsumer() throws Exception {
+        anOrderWaitsFor(
+                denied(Ports.PAYMENT, AclOperation.READ, ResourceType.GROUP, Ports.PAYMENT),
+                new Named(
+                        "payment-service listeners DOWN .*",
+                        "consumer",
+                        "ConsumerStopped",
+                        "consumer payment-service"));
+    }
+
+    @Test
+    void aProvider() throws Exception {
+        var orders = new ArrayList<String>();
+        witnesses.send(Ports.NOTIFICATION, "PUT", "/providers/PUSH/faults", "{\"failRate\": 1}");
+        try {
+            // The circuit opens when 12 of the last 20 calls have failed. A user's later messages wait for the first.
+            for (int user = 0; user < 14; user++) {
+                orders.add(shop.place(CUSTOMER + user, "unicorn", 1));
+            }
+            assertNamed(new Named(
+                    "notification-\\S+ providers CIRCUIT_OPEN .*\"PUSH\":\\{[^}]*\"failing\":true.*",
+                    "provider",
+                    "ProviderCut",
+                    "provider PUSH"));
+        } finally {
+            witnesses.send(Ports.NOTIFICATION, "DELETE", "/providers/PUSH/faults", "");
+        }
+
+        orders.add(shop.place(CUSTOMER, "unicorn", 1));
+        for (String order : orders) {
+            patiently()
+                    .untilAsserted(() -> assertThat(shop.client().deliveries(order))
+                            .hasSize(4)
+                            .allMatch(delivery ->
+                                    delivery.path("status").asString().equals("SENT")));
+        }
+    }
+
+    /// @param repair brings the link back
+    private void anOrderWaitsFor(AutoCloseable repair, Named named) throws Exception {
+        String order;
+        try (repair) {
+            order = shop.place(CUSTOMER, "book", 1);
+            assertNamed(named);
+            assertThat(shop.client().order(order).path("status").asString()).isEqualTo("PENDING");
+        }
+        assertThat(shop.awaitStatus(order, "SHIPPED|REJECTED").path("status").asString())
+                .isEqualTo("SHIPPED");
+    }
+
+    private void assertNamed(Named named) {
+        patiently().untilAsserted(() -> {
+            assertThat(witnesses.health()).isNotEmpty().allMatch(finding -> finding.matches(named.health));
+            for (String page : List.of("/", "/attention")) {
+                assertThat(witnesses.console(page))
+                        .as(page)
+                        .singleElement()
+                        .asString()
+                        .matches(named.console);
+            }
+            AlertRules.assertLinkAlerts(metricsBefore, witnesses.metrics(), named.link, named.alert);
+        });
+    }
+
+    private static ConditionFactory patiently() {
+        return await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
+    }
+
+    private AutoCloseable frozen(String... processes) {
+        var handles = Stream.of(processes)
+                .map(process -> platform.directory().handle(process).orElseThrow())
+                .toList();
+        handles.forEach(handle -> Signals.send("STOP", handle));
+        return () -> handles.forEach(handle -> Signals.send("CONT", handle));
+    }
+
+    private AutoCloseable closed(String database) throws SQLException {
+        execute("ALTER DATABASE %s ALLOW_CONNECTIONS false".formatted(database));
+        execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '%s'".formatted(database));
+        return () -> execute("ALTER DATABASE %s ALLOW_CONNECTIONS true".formatted(database));
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (var connection = platform.database("postgres");
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private AutoCloseable denied(String user, AclOperation operation, ResourceType type, String name) throws Exception {
+        var acl = new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.DENY));
+        admin.createAcls(List.of(acl)).all().get();
+        return () -> admin.deleteAcls(List.of(acl.toFilter())).all().get();
+    }
+}

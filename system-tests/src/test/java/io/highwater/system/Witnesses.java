@@ -1,0 +1,136 @@
+package io.highwater.system;
+
+import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What an operator is told about a platform: by health, by metrics and by the console.
+final class Witnesses implements AutoCloseable {
+    static final List<String> SERVICES = List.of(
+            Ports.ORDER,
+            Ports.INVENTORY,
+            Ports.PAYMENT,
+            Ports.SAGA,
+            Ports.NOTIFICATION,
+            Ports.DEAD_LETTER_WORKER,
+            Ports.RELAY,
+            Ports.INSIGHTS);
+
+    /// A service waits three seconds for its database before it says that it is down.
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Pattern STOP = Pattern.compile("data-stop=\"(\\w+)\" data-stop-name=\"([^\"]*)\"");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Addresses addresses;
+    private final List<String> brokers;
+
+    Witnesses(Platform platform) {
+        addresses = Addresses.in(platform.directory());
+        brokers = platform.directory().ports().brokers();
+    }
+
+    /// One line for each component of a service that is not up, as `process component status details`.
+    List<String> health() {
+        var findings = new ArrayList<String>();
+        ask(SERVICES, service -> addresses.of(service) + "/actuator/health")
+                .forEach((service, report) -> findings.addAll(
+                        report.map(text -> findings(service, text)).orElse(List.of(service + " does not answer"))));
+        return findings;
+    }
+
+    private static List<String> findings(String service, String report) {
+        JsonNode components = JsonMapper.shared().readTree(report).path("components");
+        if (components.isEmpty()) {
+            return List.of(service + " answers " + report);
+        }
+        return components
+                .propertyStream()
+                .filter(component ->
+                        !component.getValue().path("status").asString().equals("UP"))
+                .map(component -> "%s %s %s %s"
+                        .formatted(
+                                service,
+                                component.getKey(),
+                                component.getValue().path("status").asString(),
+                                component.getValue().path("details")))
+                .toList();
+    }
+
+    /// The page of metrics of each service and broker; empty for a process that does not answer.
+    Map<String, Optional<String>> metrics() {
+        return ask(
+                Stream.concat(SERVICES.stream(), brokers.stream()).toList(),
+                process -> brokers.contains(process)
+                        ? addresses.of(process + "-http") + "/metrics"
+                        : addresses.of(process) + "/actuator/prometheus");
+    }
+
+    /// The links that a page of the console blames, each as `kind name`.
+    List<String> console(String page) throws IOException, InterruptedException {
+        return STOP.matcher(send(Ports.CONSOLE, "GET", page, ""))
+                .results()
+                .map(stop -> stop.group(1) + " " + stop.group(2))
+                .distinct()
+                .toList();
+    }
+
+    /// As an operator.
+    ///
+    /// @throws IOException also for an answer that is no success
+    String send(String process, String method, String path, String json) throws IOException, InterruptedException {
+        var request = request(addresses.of(process) + path)
+                .timeout(Duration.ofMinutes(1))
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(json));
+        var answer = http.send(request.build(), BodyHandlers.ofString());
+        if (answer.statusCode() / 100 != 2) {
+            throw new IOException("%s %s: %s %s".formatted(method, path, answer.statusCode(), answer.body()));
+        }
+        return answer.body();
+    }
+
+    /// All at once, because several may be silent.
+    private Map<String, Optional<String>> ask(List<String> processes, Function<String, String> url) {
+        var asked = new TreeMap<String, CompletableFuture<Optional<String>>>();
+        for (String process : processes) {
+            asked.put(
+                    process,
+                    http.sendAsync(request(url.apply(process)).timeout(PATIENCE).build(), BodyHandlers.ofString())
+                            .thenApply(HttpResponse::body)
+                            .handle((body, _) -> Optional.ofNullable(body)));
+        }
+        var answers = new TreeMap<String, Optional<String>>();
+        asked.forEach((process, answer) -> answers.put(process, answer.join()));
+        return answers;
+    }
+
+    private HttpRequest.Builder request(String url) {
+        var request = HttpRequest.newBuilder(URI.create(url));
+        addresses.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+        return request;
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}
