@@ -129,13 +129,13 @@ class BrokenLinksIT {
 
     @Test
     void aConsumer() throws Exception {
-        anOrderWaitsFor(
-                denied(Ports.PAYMENT, AclOperation.READ, ResourceType.GROUP, Ports.PAYMENT),
-                new Named(
-                        "payment-service listeners DOWN .*",
-                        "consumer",
-                        "ConsumerStopped",
-                        "consumer payment-service"));
+        var named = new Named(
+                "payment-service listeners DOWN .*", "consumer", "ConsumerStopped", "consumer payment-service");
+        try (var group = denied(Ports.PAYMENT, AclOperation.READ, ResourceType.GROUP, Ports.PAYMENT)) {
+            // A consumer reads on until its next heartbeat is refused.
+            assertNamed(named);
+            anOrderWaitsFor(group, named);
+        }
     }
 
     @Test
