@@ -132,7 +132,8 @@ class BrokenLinksIT {
         var named = new Named(
                 "payment-service listeners DOWN .*", "consumer", "ConsumerStopped", "consumer payment-service");
         try (var group = denied(Ports.PAYMENT, AclOperation.READ, ResourceType.GROUP, Ports.PAYMENT)) {
-            // A consumer reads on until its next heartbeat is refused.
+            // A consumer reads on until the broker refuses it something, so this order may still get through.
+            shop.place(CUSTOMER, "book", 1);
             assertNamed(named);
             anOrderWaitsFor(group, named);
         }
