@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/// How fast counters grow, over the last ten seconds in which somebody looked at them.
+/// How fast counters grow, over the last ten seconds in which a page asked for them.
 ///
 /// Thread-safety: any thread.
 public final class Rates {

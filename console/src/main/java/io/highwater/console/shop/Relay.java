@@ -83,7 +83,7 @@ public interface Relay {
         }
     }
 
-    /// The rows that the relay could not send, and about which nobody has decided.
+    /// The rows that the relay could not send, and that have no decision yet.
     ///
     /// @param rows the oldest
     record Quarantine(long count, List<Row> rows) {

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class BrowserGuard extends OncePerRequestFilter implements Ordered {
     private static final Logger LOG = LoggerFactory.getLogger(BrowserGuard.class);
 
-    /// Probes and Prometheus use any name, and would not show a refusal to anybody.
+    /// Probes and Prometheus use any name, and would not show the reason of a refusal.
     private static final Pattern MONITORING = Pattern.compile("/actuator/(prometheus|health(/[a-zA-Z]+)?)");
 
     private static final int MAX_WARNINGS = 20;

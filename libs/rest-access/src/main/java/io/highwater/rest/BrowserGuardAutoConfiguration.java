@@ -24,7 +24,7 @@ public class BrowserGuardAutoConfiguration {
     BrowserGuard browserGuard(Environment environment, List<OwnHost> ownHosts) {
         var settings = RestSettings.of(environment);
         var hosts = new HashSet<>(settings.hosts());
-        // The names of a gateway are not known here until somebody lists them.
+        // The names of a gateway are not known here unless the settings list them.
         if (settings.open() && hosts.isEmpty()) {
             hosts.add(BrowserRules.ANY);
         }

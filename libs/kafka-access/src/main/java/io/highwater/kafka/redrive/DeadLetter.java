@@ -61,7 +61,7 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
         note(producer, "redrive", operator, reason);
     }
 
-    /// Returns when a note in [DeadLetterTopics#AUDIT] says that it waits no longer. The record stays in its topic.
+    /// Returns when a note in [DeadLetterTopics#AUDIT] says that it is discarded. The record stays in its topic.
     public void discard(Producer<byte[], byte[]> producer, String operator, String reason)
             throws InterruptedException, ExecutionException {
         note(producer, "discard", operator, reason);
