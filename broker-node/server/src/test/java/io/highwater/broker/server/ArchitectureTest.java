@@ -155,6 +155,11 @@ class ArchitectureTest {
         requireOrder(all, "io.highwater.broker.core.controller", "config", "security", "");
     }
 
+    @ArchTest
+    static void roomsOfTheGroupCoordinatorImportDownwards(JavaClasses all) {
+        requireOrder(all, "io.highwater.broker.core.group", "state", "offset", "classic", "");
+    }
+
     /// @param rooms packages below `part` from the ground up: each imports only those before it. The empty name is
     ///     `part` itself.
     private static void requireOrder(JavaClasses all, String part, String... rooms) {

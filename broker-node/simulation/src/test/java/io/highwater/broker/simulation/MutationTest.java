@@ -160,7 +160,7 @@ class MutationTest {
                         1),
                 new Mutation(
                         "the offsets of an aborted transaction take effect",
-                        CORE + "group/Offsets.java",
+                        CORE + "group/state/Offsets.java",
                         "if (commits)",
                         "if (true)",
                         1));

@@ -1,8 +1,17 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.group.classic.ClassicGroup;
+import io.highwater.broker.core.group.classic.ClassicProtocol;
+import io.highwater.broker.core.group.offset.OffsetCommits;
+import io.highwater.broker.core.group.offset.OffsetReads;
+import io.highwater.broker.core.group.offset.OffsetRecords;
+import io.highwater.broker.core.group.offset.OffsetRemovals;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
+import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
+import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
 import io.highwater.broker.protocol.message.DescribeGroupsResponse.DescribedGroup;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
@@ -15,7 +24,10 @@ import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchReques
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Coordinates the groups of one partition of `__consumer_offsets`.
 ///
@@ -26,19 +38,14 @@ import java.util.random.RandomGenerator;
 /// Life: [#replay] every record of the partition, [#onLoaded], any inputs, [#onResigned].
 ///
 /// Thread-safety: none; owned by the partition's shard.
-/// Source: Apache Kafka's classic group protocol; KIP-62 (rebalance timeout), KIP-134 (initial delay), KIP-345 (static
-/// members), KIP-394 (member id required), KIP-559 (protocol type), KIP-814 (skip assignment).
 public final class GroupCoordinator {
     private static final GroupTimer OFFSET_EXPIRY = new GroupTimer.OffsetExpiry();
 
     private final GroupSettings settings;
     private final Groups groups;
     private final Outbox outbox = new Outbox();
-    private final Timers timers = new Timers(outbox);
-    private final Rebalance rebalance;
-    private final JoinRequests joins;
-    private final SyncRequests syncs;
-    private final MemberRequests members;
+    private final Timers timers = outbox.timers();
+    private final ClassicProtocol classic;
     private final OffsetCommits commits;
     private final OffsetRemovals removals;
 
@@ -51,38 +58,35 @@ public final class GroupCoordinator {
     /// @param random source of the random part of member ids
     public GroupCoordinator(GroupSettings settings, Budget memory, RandomGenerator random) {
         this.settings = settings;
-        this.groups = new Groups(memory);
-        this.rebalance = new Rebalance(settings, outbox, timers);
-        this.joins = new JoinRequests(settings, random, groups, rebalance, outbox);
-        this.syncs = new SyncRequests(groups, rebalance, outbox);
-        this.members = new MemberRequests(groups, rebalance, outbox);
-        this.commits = new OffsetCommits(settings, groups, rebalance, outbox);
-        this.removals = new OffsetRemovals(settings, groups, rebalance, outbox);
+        this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
+        this.classic = new ClassicProtocol(settings, random, groups, outbox);
+        this.commits = new OffsetCommits(settings, groups, outbox);
+        this.removals = new OffsetRemovals(settings, groups, outbox);
     }
 
     // ---- requests
 
     /// JoinGroup: answered at once when refused or nothing changes, else when the joining phase ends.
     public List<GroupEffect> onJoinGroup(JoinGroupRequest request, RequestContext context, long nowMs) {
-        joins.on(request, context, nowMs);
+        classic.onJoinGroup(request, context, nowMs);
         return effects();
     }
 
     /// SyncGroup: answered when the leader's assignment has been written.
     public List<GroupEffect> onSyncGroup(SyncGroupRequest request, RequestContext context, long nowMs) {
-        syncs.on(request, context);
+        classic.onSyncGroup(request, context);
         return effects();
     }
 
     /// Heartbeat: answered at once.
     public List<GroupEffect> onHeartbeat(HeartbeatRequest request, RequestContext context, long nowMs) {
-        members.onHeartbeat(request, context, nowMs);
+        classic.onHeartbeat(request, context, nowMs);
         return effects();
     }
 
     /// LeaveGroup: answered at once, or after the last member's leaving has been written.
     public List<GroupEffect> onLeaveGroup(LeaveGroupRequest request, RequestContext context, long nowMs) {
-        members.onLeaveGroup(request, context, nowMs);
+        classic.onLeaveGroup(request, context, nowMs);
         return effects();
     }
 
@@ -123,12 +127,23 @@ public final class GroupCoordinator {
 
     /// The groups in these states and of these types; an empty filter lets everything pass. Case does not matter.
     public List<ListedGroup> listGroups(List<String> states, List<String> types) {
-        return GroupReads.list(groups, states, types);
+        var inState = filter(states);
+        var ofType = filter(types);
+        return groups.all().stream()
+                .map(group -> group.kind().listed())
+                .filter(listed -> inState.test(listed.groupState()) && ofType.test(listed.groupType()))
+                .toList();
+    }
+
+    private static Predicate<String> filter(List<String> names) {
+        var wanted =
+                names.stream().map(name -> name.trim().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        return name -> wanted.isEmpty() || wanted.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /// One group with its members.
     public DescribedGroup describeGroup(String groupId, short version) {
-        return GroupReads.describe(groups, groupId, version);
+        return classic.describe(groupId, version);
     }
 
     // ---- the host's events
@@ -144,11 +159,12 @@ public final class GroupCoordinator {
     private void due(GroupTimer timer, long nowMs) {
         switch (timer) {
             case GroupTimer.SessionTimeout(String groupId, String memberId) ->
-                groups.find(groupId).ifPresent(group -> members.onSessionTimeout(group, memberId, nowMs));
+                groups.find(groupId, ClassicGroup.class)
+                        .ifPresent(group -> classic.onSessionTimeout(group, memberId, nowMs));
             case GroupTimer.JoinDeadline(String groupId) ->
-                groups.find(groupId).ifPresent(group -> rebalance.onJoinDeadline(group, nowMs));
+                groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onJoinDeadline(group, nowMs));
             case GroupTimer.SyncDeadline(String groupId) ->
-                groups.find(groupId).ifPresent(group -> rebalance.onSyncDeadline(group, nowMs));
+                groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onSyncDeadline(group, nowMs));
             case GroupTimer.OffsetExpiry() -> {
                 removals.expire(nowMs);
                 timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
@@ -171,7 +187,7 @@ public final class GroupCoordinator {
     /// The partition has a marker of this producer. Reported in the order of the log, also while it is replayed.
     public void onTransactionEnded(long producerId, boolean commits) {
         groups.endTransaction(producerId, commits);
-        groups.weigh();
+        groups.settle();
     }
 
     /// These topics were deleted; their offsets go too.
@@ -189,20 +205,19 @@ public final class GroupCoordinator {
 
     /// Folds one record of a producer's transaction.
     public void replay(GroupRecord record, long producerId) {
-        Replay.apply(groups, record, producerId);
-        groups.weigh();
+        switch (record.key()) {
+            case OffsetCommitKey key -> OffsetRecords.replay(groups, key, record.value(), record.owner(), producerId);
+            case GroupMetadataKey key -> classic.replay(key, record.value(), record.owner());
+            default -> {} // Records of other kinds of groups are not ours to fold.
+        }
+        groups.settle();
     }
 
     /// The whole partition has been replayed. Members get a fresh session, so that the time without a coordinator
     /// does not count against them.
     public List<GroupEffect> onLoaded(long nowMs) {
         for (var group : groups.all()) {
-            for (var member : group.members()) {
-                rebalance.extendSession(group, member, nowMs);
-            }
-            if (group.members().size() > settings.maxSize()) {
-                rebalance.start(group, nowMs);
-            }
+            group.as(ClassicGroup.class).ifPresent(members -> classic.onLoaded(members, nowMs));
         }
         timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
         return effects();
@@ -212,18 +227,11 @@ public final class GroupCoordinator {
     /// appends that are still under way must not be reported any more.
     public List<GroupEffect> onResigned(long nowMs) {
         for (var group : groups.all()) {
-            for (var member : group.members()) {
-                member.takeJoin()
-                        .ifPresent(waiting -> outbox.reply(
-                                waiting,
-                                JoinReplies.refusal(member.id(), ErrorCode.NOT_COORDINATOR, waiting.version())));
-                member.takeSync()
-                        .ifPresent(waiting -> outbox.reply(waiting, Rebalance.syncRefusal(ErrorCode.NOT_COORDINATOR)));
-            }
+            group.as(ClassicGroup.class).ifPresent(members -> classic.dismiss(members, ErrorCode.NOT_COORDINATOR));
         }
         outbox.failAll(ErrorCode.NOT_COORDINATOR, nowMs);
+        groups.clear(ErrorCode.NOT_COORDINATOR, nowMs);
         timers.cancelAll();
-        groups.clear();
         outbox.forgetAppends();
         return effects().stream()
                 .filter(effect -> effect instanceof GroupEffect.Reply || effect instanceof GroupEffect.CancelTimer)
@@ -231,7 +239,7 @@ public final class GroupCoordinator {
     }
 
     private List<GroupEffect> effects() {
-        groups.weigh();
+        groups.settle();
         return outbox.drain();
     }
 }

@@ -1,5 +1,7 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.GroupMetadataValue;
 import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
@@ -22,6 +24,12 @@ public final class GroupRecordCodec {
 
     private static final short KEY_VERSION = 0;
 
+    private static final short GROUP_METADATA_VERSION = 3;
+    private static final short OFFSET_COMMIT_VERSION = 4;
+
+    /// The only version that can carry an expiry of its own.
+    private static final short EXPIRING_OFFSET_COMMIT_VERSION = 1;
+
     private GroupRecordCodec() {}
 
     /// The record's key.
@@ -43,29 +51,44 @@ public final class GroupRecordCodec {
         var kind = key.readShort();
         var reader = new MessageReader(key);
         return switch (kind) {
-            case OLD_OFFSET_COMMIT, GroupRecords.OFFSET_COMMIT ->
+            case OLD_OFFSET_COMMIT, OffsetCommitKey.API_KEY ->
                 Optional.of(offset(OffsetCommitKey.read(reader, KEY_VERSION), value));
-            case GroupRecords.GROUP_METADATA ->
-                Optional.of(metadata(GroupMetadataKey.read(reader, KEY_VERSION), value));
+            case GroupMetadataKey.API_KEY -> Optional.of(metadata(GroupMetadataKey.read(reader, KEY_VERSION), value));
             default -> Optional.empty();
         };
     }
 
     private static GroupRecord offset(OffsetCommitKey key, @Nullable ByteBuf value) {
         if (value == null) {
-            return new GroupRecord(key, GroupRecords.OFFSET_COMMIT, null, (short) 0);
+            return new GroupRecord(key, OffsetCommitKey.API_KEY, null, (short) 0);
         }
         var version = value.readShort();
         var read = OffsetCommitValue.read(new MessageReader(value), version);
-        return new GroupRecord(key, GroupRecords.OFFSET_COMMIT, read, version);
+        return new GroupRecord(key, OffsetCommitKey.API_KEY, read, version);
     }
 
     private static GroupRecord metadata(GroupMetadataKey key, @Nullable ByteBuf value) {
         if (value == null) {
-            return new GroupRecord(key, GroupRecords.GROUP_METADATA, null, (short) 0);
+            return new GroupRecord(key, GroupMetadataKey.API_KEY, null, (short) 0);
         }
         var version = value.readShort();
         var read = GroupMetadataValue.read(new MessageReader(value), version);
-        return new GroupRecord(key, GroupRecords.GROUP_METADATA, read, version);
+        return new GroupRecord(key, GroupMetadataKey.API_KEY, read, version);
+    }
+
+    /// An entry in the version that Apache Kafka writes.
+    static GroupRecord record(Entry entry, String owner) {
+        short version = switch (entry.value()) {
+            case OffsetCommitValue offset ->
+                offset.expireTimestamp() >= 0 ? EXPIRING_OFFSET_COMMIT_VERSION : OFFSET_COMMIT_VERSION;
+            case GroupMetadataValue _ -> GROUP_METADATA_VERSION;
+            case null, default -> 0;
+        };
+        return new GroupRecord(
+                entry.key(),
+                entry.key().apiKey(),
+                entry.value(),
+                version,
+                entry.value() == null ? Budget.ANONYMOUS : owner);
     }
 }

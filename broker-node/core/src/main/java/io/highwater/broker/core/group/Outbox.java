@@ -1,6 +1,10 @@
 package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.InvariantViolation;
+import io.highwater.broker.core.group.state.Completion;
+import io.highwater.broker.core.group.state.Deadline;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Entry;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.wire.Message;
@@ -9,64 +13,64 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Collects the effects of one input, in order, and remembers what to do when an append has completed.
-final class Outbox {
-    /// Continues after an append.
-    interface Completion {
-        /// `error` is [ErrorCode#NONE], or the reason in the words that the members' clients understand.
-        void done(ErrorCode error, long nowMs);
-    }
-
-    private final Map<Long, List<Completion>> inFlight = new LinkedHashMap<>();
+/// Collects the effects of one input, in order and in the host's terms, and remembers what to do when an append has
+/// completed.
+final class Outbox implements Effects {
+    private final Map<Long, Completion> inFlight = new LinkedHashMap<>();
+    private final Timers timers = new Timers(this::add);
     private List<GroupEffect> effects = new ArrayList<>();
     private long nextAppendId;
 
-    void add(GroupEffect effect) {
+    @Override
+    public void reply(long token, Message response) {
+        add(new GroupEffect.Reply(token, response));
+    }
+
+    @Override
+    public void append(List<Entry> entries, String owner, ProducerIdAndEpoch producer, Completion completion) {
+        var id = nextAppendId++;
+        inFlight.put(id, completion);
+        add(new GroupEffect.Append(
+                id,
+                entries.stream()
+                        .map(entry -> GroupRecordCodec.record(entry, owner))
+                        .toList(),
+                producer));
+    }
+
+    @Override
+    public void schedule(Deadline deadline, long atMs) {
+        timers.schedule(timer(deadline), atMs);
+    }
+
+    @Override
+    public void cancel(Deadline deadline) {
+        timers.cancel(timer(deadline));
+    }
+
+    Timers timers() {
+        return timers;
+    }
+
+    private void add(GroupEffect effect) {
         effects.add(effect);
     }
 
-    void reply(Waiting waiting, Message response) {
-        reply(waiting.token(), response);
-    }
-
-    void reply(long token, Message response) {
-        effects.add(new GroupEffect.Reply(token, response));
-    }
-
-    /// Asks for an append and returns its id.
-    long append(List<GroupRecord> records, Completion completion) {
-        return append(records, ProducerIdAndEpoch.NONE, completion);
-    }
-
-    /// Asks for an append within the transaction of a producer.
-    long append(List<GroupRecord> records, ProducerIdAndEpoch producer, Completion completion) {
-        var id = nextAppendId++;
-        var completions = new ArrayList<Completion>();
-        completions.add(completion);
-        inFlight.put(id, completions);
-        effects.add(new GroupEffect.Append(id, records, producer));
-        return id;
-    }
-
-    /// Adds something to do after an append that was just asked for.
-    void alsoAfter(long appendId, Completion completion) {
-        var completions = inFlight.get(appendId);
-        if (completions == null) {
-            throw new InvariantViolation("append " + appendId + " is not in flight");
-        }
-        completions.add(completion);
+    private static GroupTimer timer(Deadline deadline) {
+        return switch (deadline.phase()) {
+            case SESSION -> new GroupTimer.SessionTimeout(deadline.groupId(), deadline.memberId());
+            case JOIN -> new GroupTimer.JoinDeadline(deadline.groupId());
+            case SYNC -> new GroupTimer.SyncDeadline(deadline.groupId());
+        };
     }
 
     /// The host reports how an append went; `error` is the log's.
     void complete(long appendId, ErrorCode error, long nowMs) {
-        var completions = inFlight.remove(appendId);
-        if (completions == null) {
+        var completion = inFlight.remove(appendId);
+        if (completion == null) {
             throw new InvariantViolation("append " + appendId + " was reported twice or never asked for");
         }
-        var translated = forMembers(error);
-        for (var completion : completions) {
-            completion.done(translated, nowMs);
-        }
+        completion.done(forMembers(error), nowMs);
     }
 
     /// Fails everything that is in flight.

@@ -1,5 +1,6 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.limit.Budget;
 
 /// What the coordinator must know about a request beside its fields.
@@ -9,7 +10,8 @@ import io.highwater.broker.core.limit.Budget;
 /// @param clientId   `client.id` of the client, part of generated member ids
 /// @param clientHost address of the client as tools show it, for example `/127.0.0.1`
 /// @param user       owns the group that the request makes
-public record RequestContext(long token, short version, String clientId, String clientHost, String user) {
+public record RequestContext(long token, short version, String clientId, String clientHost, String user)
+        implements Caller {
     /// Of a client without a login.
     public RequestContext(long token, short version, String clientId, String clientHost) {
         this(token, version, clientId, clientHost, Budget.ANONYMOUS);

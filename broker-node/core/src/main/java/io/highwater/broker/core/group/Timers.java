@@ -2,6 +2,7 @@ package io.highwater.broker.core.group;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Deadlines, and the wake-ups that the host has already scheduled. A heartbeat that only moves a deadline further away
 /// costs the host nothing: at the earlier wake-up the deadline is still in the future, and another wake-up is
@@ -12,9 +13,9 @@ final class Timers {
 
     private final Map<GroupTimer, Long> deadlines = new HashMap<>();
     private final Map<GroupTimer, Long> wakeUps = new HashMap<>();
-    private final Outbox outbox;
+    private final Consumer<GroupEffect> outbox;
 
-    Timers(Outbox outbox) {
+    Timers(Consumer<GroupEffect> outbox) {
         this.outbox = outbox;
     }
 
@@ -27,14 +28,14 @@ final class Timers {
         var wakeUp = wakeUps.get(timer);
         if (wakeUp == null || atMs < wakeUp) {
             wakeUps.put(timer, atMs);
-            outbox.add(new GroupEffect.ScheduleTimer(timer, atMs));
+            outbox.accept(new GroupEffect.ScheduleTimer(timer, atMs));
         }
     }
 
     void cancel(GroupTimer timer) {
         deadlines.remove(timer);
         if (wakeUps.remove(timer) != null) {
-            outbox.add(new GroupEffect.CancelTimer(timer));
+            outbox.accept(new GroupEffect.CancelTimer(timer));
         }
     }
 

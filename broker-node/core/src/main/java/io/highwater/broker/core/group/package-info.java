@@ -1,7 +1,7 @@
-/// The group coordinator for consumers of the classic protocol: membership, rebalances and committed offsets.
+/// The group coordinator, and what its host sees of it. Start at [io.highwater.broker.core.group.GroupCoordinator].
 ///
-/// Start at [io.highwater.broker.core.group.GroupCoordinator]; the states and their diagram are in
-/// [io.highwater.broker.core.group.GroupState].
+/// The packages below, from the ground up: `state` (what every group has), `offset` (commits, reads, expiry), and one
+/// for each kind of group.
 @NullMarked
 package io.highwater.broker.core.group;
 

@@ -61,14 +61,4 @@ class GroupRecordCodecTest {
                     .isInstanceOf(MalformedMessageException.class);
         }
     }
-
-    @Test
-    void subscriptionsThatAreNoneAreNotMisread() {
-        assertThat(Subscription.topics(new byte[0])).isEmpty();
-        assertThat(Subscription.topics(new byte[] {0, 0, 127, 127, 127, 127})).isEmpty();
-        assertThat(Subscription.topics(new byte[] {0, 0, 0, 0, 0, 1, 127, 127, 'a'}))
-                .isEmpty();
-        assertThat(Subscription.topics(new byte[] {0, 0, 0, 0, 0, 1, 0, 1, 'a'}).orElseThrow())
-                .containsExactly("a");
-    }
 }

@@ -1,11 +1,14 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.GroupState.AwaitingJoins;
-import io.highwater.broker.core.group.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.GroupState.Dead;
-import io.highwater.broker.core.group.GroupState.Empty;
-import io.highwater.broker.core.group.GroupState.GatheringMembers;
-import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.group.classic.GroupState.AwaitingJoins;
+import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Dead;
+import io.highwater.broker.core.group.classic.GroupState.Empty;
+import io.highwater.broker.core.group.classic.GroupState.GatheringMembers;
+import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupRequest;
 import java.util.List;
@@ -32,71 +35,76 @@ final class JoinRequests {
 
     private static final String NO_MEMBER = "";
 
-    private final GroupSettings settings;
+    private final ClassicSettings settings;
     private final RandomGenerator random;
     private final Groups groups;
     private final Rebalance rebalance;
-    private final Outbox outbox;
+    private final Effects effects;
 
-    JoinRequests(GroupSettings settings, RandomGenerator random, Groups groups, Rebalance rebalance, Outbox outbox) {
+    JoinRequests(
+            ClassicSettings settings, RandomGenerator random, Groups groups, Rebalance rebalance, Effects effects) {
         this.settings = settings;
         this.random = random;
         this.groups = groups;
         this.rebalance = rebalance;
-        this.outbox = outbox;
+        this.effects = effects;
     }
 
     // ---- admission
 
-    void on(JoinGroupRequest request, RequestContext context, long nowMs) {
+    void on(JoinGroupRequest request, Caller caller, long nowMs) {
         if (request.groupId().isEmpty()) {
-            refuse(request.memberId(), ErrorCode.INVALID_GROUP_ID, context);
+            refuse(request.memberId(), ErrorCode.INVALID_GROUP_ID, caller);
         } else if (request.sessionTimeoutMs() < settings.minSessionTimeoutMs()
                 || request.sessionTimeoutMs() > settings.maxSessionTimeoutMs()) {
-            refuse(request.memberId(), ErrorCode.INVALID_SESSION_TIMEOUT, context);
-        } else if (isUnknown(request) || groups.find(request.groupId()).isPresent()) {
+            refuse(request.memberId(), ErrorCode.INVALID_SESSION_TIMEOUT, caller);
+        } else if (isUnknown(request)
+                || groups.find(request.groupId(), ClassicGroup.class).isPresent()) {
             var group = groups.findOrCreate(request.groupId(), nowMs);
-            group.adopt(context.user());
-            admit(group, request, context, nowMs);
+            group.adopt(caller.user());
+            group.as(ClassicGroup.class)
+                    .ifPresentOrElse(
+                            classic -> admit(classic, request, caller, nowMs),
+                            () -> refuse(NO_MEMBER, ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller));
             groups.removeIfUnused(group);
         } else {
-            refuse(request.memberId(), ErrorCode.UNKNOWN_MEMBER_ID, context);
+            refuse(request.memberId(), ErrorCode.UNKNOWN_MEMBER_ID, caller);
         }
     }
 
-    private void admit(Group group, JoinGroupRequest request, RequestContext context, long nowMs) {
+    private void admit(ClassicGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
         if (!hasRoomFor(group, request)) {
-            turnAway(group, request, context, nowMs);
+            turnAway(group, request, caller, nowMs);
         } else if (group.isDead()) {
-            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
+            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
         } else if (request.protocols().size() > MAX_PROTOCOLS
                 || !group.supports(request.protocolType(), request.protocols())) {
-            refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, context);
-        } else if (!groups.mayGrow(group, growth(group, request, context))) {
-            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
+            refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
+        } else if (!groups.mayGrow(group.group(), growth(group, request, caller))) {
+            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
         } else if (isUnknown(request)) {
-            welcomeStranger(group, request, context, nowMs);
+            welcomeStranger(group, request, caller, nowMs);
         } else if (group.isPending(request.memberId())) {
-            add(group, request.memberId(), request, context, nowMs);
+            add(group, request.memberId(), request, caller, nowMs);
         } else {
-            rejoin(group, request, context, nowMs);
+            rejoin(group, request, caller, nowMs);
         }
     }
 
     /// In bytes; nothing for a member that comes again as it was.
-    private static long growth(Group group, JoinGroupRequest request, RequestContext context) {
+    private static long growth(ClassicGroup group, JoinGroupRequest request, Caller caller) {
         var known = group.member(group.staticMember(request.groupInstanceId()).orElse(request.memberId()));
-        return Member.joining(request.memberId(), request, context).bytes()
+        return Member.joining(request.memberId(), request, caller).bytes()
                 - known.map(Member::bytes).orElse(0L);
     }
 
-    private boolean hasRoomFor(Group group, JoinGroupRequest request) {
+    private boolean hasRoomFor(ClassicGroup group, JoinGroupRequest request) {
         return hasSeatFor(group, request)
                 && group.metadataSizeWithout(request.memberId()) + Member.metadataSize(request.protocols())
                         <= MAX_METADATA_SIZE;
     }
 
-    private boolean hasSeatFor(Group group, JoinGroupRequest request) {
+    private boolean hasSeatFor(ClassicGroup group, JoinGroupRequest request) {
         if (isUnknown(request) && group.pendingMembers().size() >= settings.maxSize()) {
             return false;
         }
@@ -112,43 +120,43 @@ final class JoinRequests {
         };
     }
 
-    private static boolean isReturning(Group group, JoinGroupRequest request) {
+    private static boolean isReturning(ClassicGroup group, JoinGroupRequest request) {
         return isUnknown(request)
                 && group.staticMember(request.groupInstanceId()).isPresent();
     }
 
-    private void turnAway(Group group, JoinGroupRequest request, RequestContext context, long nowMs) {
-        refuse(NO_MEMBER, ErrorCode.GROUP_MAX_SIZE_REACHED, context);
+    private void turnAway(ClassicGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
+        refuse(NO_MEMBER, ErrorCode.GROUP_MAX_SIZE_REACHED, caller);
         rebalance.forget(group, request.memberId());
         rebalance.advance(group, nowMs);
     }
 
     // ---- new members
 
-    private void welcomeStranger(Group group, JoinGroupRequest request, RequestContext context, long nowMs) {
+    private void welcomeStranger(ClassicGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
         var instanceId = request.groupInstanceId();
-        var memberId = prefix(instanceId == null ? context.clientId() : instanceId) + "-" + randomId();
+        var memberId = prefix(instanceId == null ? caller.clientId() : instanceId) + "-" + randomId();
         var former = group.staticMember(instanceId);
         if (former.isPresent()) {
-            replace(group, former.get(), memberId, request, context, nowMs);
-        } else if (instanceId == null && context.version() >= MEMBER_ID_REQUIRED) {
+            replace(group, former.get(), memberId, request, caller, nowMs);
+        } else if (instanceId == null && caller.version() >= MEMBER_ID_REQUIRED) {
             group.addPending(memberId);
             rebalance.startSession(group, memberId, request.sessionTimeoutMs(), nowMs);
-            refuse(memberId, ErrorCode.MEMBER_ID_REQUIRED, context);
+            refuse(memberId, ErrorCode.MEMBER_ID_REQUIRED, caller);
         } else {
-            add(group, memberId, request, context, nowMs);
+            add(group, memberId, request, caller, nowMs);
         }
     }
 
-    private void add(Group group, String memberId, JoinGroupRequest request, RequestContext context, long nowMs) {
+    private void add(ClassicGroup group, String memberId, JoinGroupRequest request, Caller caller, long nowMs) {
         if (request.groupInstanceId() != null
                 && group.staticMember(request.groupInstanceId()).isPresent()) {
             // A pending id that now claims to be a static member which already exists under another id.
-            refuse(memberId, ErrorCode.FENCED_INSTANCE_ID, context);
+            refuse(memberId, ErrorCode.FENCED_INSTANCE_ID, caller);
             return;
         }
-        var member = Member.joining(memberId, request, context);
-        member.awaitJoin(Waiting.of(context));
+        var member = Member.joining(memberId, request, caller);
+        member.awaitJoin(Waiting.of(caller));
         rebalance.memberCame(group);
         group.add(member, request.protocolType());
         rebalance.startSession(group, memberId, settings.newMemberJoinTimeoutMs(), nowMs);
@@ -170,99 +178,94 @@ final class JoinRequests {
 
     // ---- known members
 
-    private void rejoin(Group group, JoinGroupRequest request, RequestContext context, long nowMs) {
+    private void rejoin(ClassicGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
         var error = group.check(request.memberId(), request.groupInstanceId());
         var member = group.member(request.memberId());
         if (error != ErrorCode.NONE || member.isEmpty()) {
-            refuse(request.memberId(), error, context);
+            refuse(request.memberId(), error, caller);
         } else {
-            rejoin(group, member.get(), request, context, nowMs);
+            rejoin(group, member.get(), request, caller, nowMs);
         }
     }
 
-    private void rejoin(Group group, Member member, JoinGroupRequest request, RequestContext context, long nowMs) {
+    private void rejoin(ClassicGroup group, Member member, JoinGroupRequest request, Caller caller, long nowMs) {
         switch (group.state()) {
-            case GatheringMembers _, AwaitingJoins _ -> update(group, member, request, context, nowMs);
+            case GatheringMembers _, AwaitingJoins _ -> update(group, member, request, caller, nowMs);
             case CompletingRebalance _ -> {
                 if (member.protocols().equals(request.protocols())) {
                     // It may not have received the answer to its first join.
-                    outbox.reply(context.token(), JoinReplies.joined(group, member, context.version()));
+                    effects.reply(caller.token(), JoinReplies.joined(group, member, caller.version()));
                 } else {
-                    update(group, member, request, context, nowMs);
+                    update(group, member, request, caller, nowMs);
                 }
             }
             case Stable _ -> {
                 if (group.isLeader(member.id()) || !member.protocols().equals(request.protocols())) {
                     // The leader joins again when topics or partitions have changed.
-                    update(group, member, request, context, nowMs);
+                    update(group, member, request, caller, nowMs);
                 } else {
-                    outbox.reply(context.token(), JoinReplies.unchanged(group, member, context.version()));
+                    effects.reply(caller.token(), JoinReplies.unchanged(group, member, caller.version()));
                 }
             }
-            case Empty _, Dead _ -> refuse(member.id(), ErrorCode.UNKNOWN_MEMBER_ID, context);
+            case Empty _, Dead _ -> refuse(member.id(), ErrorCode.UNKNOWN_MEMBER_ID, caller);
         }
     }
 
-    private void update(Group group, Member member, JoinGroupRequest request, RequestContext context, long nowMs) {
-        update(member, request, context);
+    private void update(ClassicGroup group, Member member, JoinGroupRequest request, Caller caller, long nowMs) {
+        update(member, request, caller);
         group.membersChanged();
         rebalance.startOrAdvance(group, nowMs);
     }
 
-    private void update(Member member, JoinGroupRequest request, RequestContext context) {
+    private void update(Member member, JoinGroupRequest request, Caller caller) {
         member.update(
-                request.protocols(), Member.rebalanceTimeoutMs(request, context.version()), request.sessionTimeoutMs());
-        member.awaitJoin(Waiting.of(context))
-                .ifPresent(repeated -> outbox.reply(
-                        repeated,
+                request.protocols(), Member.rebalanceTimeoutMs(request, caller.version()), request.sessionTimeoutMs());
+        member.awaitJoin(Waiting.of(caller))
+                .ifPresent(repeated -> effects.reply(
+                        repeated.token(),
                         JoinReplies.refusal(member.id(), ErrorCode.REBALANCE_IN_PROGRESS, repeated.version())));
     }
 
     // ---- static members that came back
 
     private void replace(
-            Group group,
-            String formerId,
-            String memberId,
-            JoinGroupRequest request,
-            RequestContext context,
-            long nowMs) {
+            ClassicGroup group, String formerId, String memberId, JoinGroupRequest request, Caller caller, long nowMs) {
         var formerLeader = group.leader().orElse(NO_MEMBER);
         group.member(formerId).ifPresent(rebalance::fence);
         rebalance.endSession(group, formerId);
         var instanceId = request.groupInstanceId() == null ? "" : request.groupInstanceId();
         var member = group.replaceStaticMember(instanceId, formerId, memberId);
         var before = new Former(formerId, formerLeader, member);
-        rebalance.extendSession(group, member, nowMs);
-        update(member, request, context);
+        group.extendSession(member, nowMs);
+        update(member, request, caller);
         if (group.state() instanceof Stable
                 && group.selectProtocol().equals(group.protocol().orElse(""))) {
-            keepAssignment(group, member, instanceId, before, context);
+            keepAssignment(group, member, instanceId, before, caller);
         } else {
             rebalance.startOrAdvance(group, nowMs);
         }
     }
 
     /// Nothing changes for the others; only the log must learn the new id before the member may use it.
-    private void keepAssignment(Group group, Member member, String instanceId, Former former, RequestContext context) {
+    private void keepAssignment(ClassicGroup group, Member member, String instanceId, Former former, Caller caller) {
         var generation = group.generation();
-        outbox.append(List.of(GroupRecords.metadata(group, group.assignments())), (error, doneMs) -> {
-            var stillThere = group.member(member.id()).isPresent() && member.isAwaitingJoin(context.token());
+        group.log().attempt(List.of(ClassicRecords.metadata(group, group.assignments())), (error, doneMs) -> {
+            var stillThere = group.member(member.id()).isPresent() && member.isAwaitingJoin(caller.token());
             if (!stillThere || group.generation() != generation || !(group.state() instanceof Stable)) {
                 return; // A rebalance took the join over and answers it.
             }
             member.takeJoin();
             if (error == ErrorCode.NONE) {
-                rebalance.extendSession(group, member, doneMs);
-                var reply = JoinReplies.returned(group, member, former.leader(), context.version());
-                outbox.reply(context.token(), reply);
+                group.extendSession(member, doneMs);
+                var reply = JoinReplies.returned(group, member, former.leader(), caller.version());
+                effects.reply(caller.token(), reply);
                 return;
             }
             rebalance.endSession(group, member.id());
             var restored = group.replaceStaticMember(instanceId, member.id(), former.id());
             former.restore(restored);
-            rebalance.extendSession(group, restored, doneMs);
-            refuse(NO_MEMBER, error, context);
+            group.extendSession(restored, doneMs);
+            refuse(NO_MEMBER, error, caller);
         });
     }
 
@@ -286,7 +289,7 @@ final class JoinRequests {
         return request.memberId().isEmpty();
     }
 
-    private void refuse(String memberId, ErrorCode error, RequestContext context) {
-        outbox.reply(context.token(), JoinReplies.refusal(memberId, error, context.version()));
+    private void refuse(String memberId, ErrorCode error, Caller caller) {
+        effects.reply(caller.token(), JoinReplies.refusal(memberId, error, caller.version()));
     }
 }

@@ -1,4 +1,4 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

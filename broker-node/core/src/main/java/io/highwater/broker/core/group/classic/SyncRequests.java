@@ -1,10 +1,13 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.GroupState.Dead;
-import io.highwater.broker.core.group.GroupState.Empty;
-import io.highwater.broker.core.group.GroupState.PreparingRebalance;
-import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Dead;
+import io.highwater.broker.core.group.classic.GroupState.Empty;
+import io.highwater.broker.core.group.classic.GroupState.PreparingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import java.util.HashMap;
@@ -19,38 +22,38 @@ final class SyncRequests {
 
     private final Groups groups;
     private final Rebalance rebalance;
-    private final Outbox outbox;
+    private final Effects effects;
 
-    SyncRequests(Groups groups, Rebalance rebalance, Outbox outbox) {
+    SyncRequests(Groups groups, Rebalance rebalance, Effects effects) {
         this.groups = groups;
         this.rebalance = rebalance;
-        this.outbox = outbox;
+        this.effects = effects;
     }
 
-    void on(SyncGroupRequest request, RequestContext context) {
-        var group = groups.find(request.groupId());
-        if (context.version() >= NAMES_PROTOCOL && (request.protocolType() == null || request.protocolName() == null)) {
-            refuse(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, context);
+    void on(SyncGroupRequest request, Caller caller) {
+        var group = groups.find(request.groupId(), ClassicGroup.class);
+        if (caller.version() >= NAMES_PROTOCOL && (request.protocolType() == null || request.protocolName() == null)) {
+            refuse(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
         } else if (request.groupId().isEmpty()) {
-            refuse(ErrorCode.INVALID_GROUP_ID, context);
+            refuse(ErrorCode.INVALID_GROUP_ID, caller);
         } else if (group.isEmpty()) {
-            refuse(ErrorCode.UNKNOWN_MEMBER_ID, context);
+            refuse(ErrorCode.UNKNOWN_MEMBER_ID, caller);
         } else {
-            on(group.get(), request, context);
+            on(group.get(), request, caller);
         }
     }
 
-    private void on(Group group, SyncGroupRequest request, RequestContext context) {
+    private void on(ClassicGroup group, SyncGroupRequest request, Caller caller) {
         var error = check(group, request);
         var member = group.member(request.memberId());
         if (error != ErrorCode.NONE || member.isEmpty()) {
-            refuse(error, context);
+            refuse(error, caller);
         } else {
-            sync(group, member.get(), request, context);
+            sync(group, member.get(), request, caller);
         }
     }
 
-    private static ErrorCode check(Group group, SyncGroupRequest request) {
+    private static ErrorCode check(ClassicGroup group, SyncGroupRequest request) {
         if (group.isDead()) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
@@ -71,26 +74,26 @@ final class SyncRequests {
         return claimed != null && !claimed.equals(actual);
     }
 
-    private void sync(Group group, Member member, SyncGroupRequest request, RequestContext context) {
+    private void sync(ClassicGroup group, Member member, SyncGroupRequest request, Caller caller) {
         switch (group.state()) {
-            case PreparingRebalance _ -> refuse(ErrorCode.REBALANCE_IN_PROGRESS, context);
+            case PreparingRebalance _ -> refuse(ErrorCode.REBALANCE_IN_PROGRESS, caller);
             case CompletingRebalance completing -> {
-                if (groups.mayGrow(group, growth(group, request))) {
-                    await(group, member, completing, request, context);
+                if (groups.mayGrow(group.group(), growth(group, request))) {
+                    await(group, member, completing, request, caller);
                 } else {
-                    refuse(ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
+                    refuse(ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
                 }
             }
             case Stable _ -> {
                 rebalance.syncArrived(group, member);
-                outbox.reply(context.token(), rebalance.assignmentOf(group, member));
+                effects.reply(caller.token(), rebalance.assignmentOf(group, member));
             }
-            case Empty _, Dead _ -> refuse(ErrorCode.UNKNOWN_MEMBER_ID, context);
+            case Empty _, Dead _ -> refuse(ErrorCode.UNKNOWN_MEMBER_ID, caller);
         }
     }
 
     /// By how many bytes the assignments are larger than those of the generation before.
-    private static long growth(Group group, SyncGroupRequest request) {
+    private static long growth(ClassicGroup group, SyncGroupRequest request) {
         return request.assignments().isEmpty()
                 ? 0
                 : request.assignments().stream()
@@ -102,13 +105,14 @@ final class SyncRequests {
     }
 
     private void await(
-            Group group,
+            ClassicGroup group,
             Member member,
             CompletingRebalance completing,
             SyncGroupRequest request,
-            RequestContext context) {
-        member.awaitSync(Waiting.of(context))
-                .ifPresent(repeated -> outbox.reply(repeated, Rebalance.syncRefusal(ErrorCode.REBALANCE_IN_PROGRESS)));
+            Caller caller) {
+        member.awaitSync(Waiting.of(caller))
+                .ifPresent(repeated ->
+                        effects.reply(repeated.token(), Rebalance.syncRefusal(ErrorCode.REBALANCE_IN_PROGRESS)));
         rebalance.syncArrived(group, member);
         if (group.isLeader(member.id()) && !completing.assignmentInFlight()) {
             store(group, request);
@@ -116,12 +120,12 @@ final class SyncRequests {
     }
 
     /// Writes the assignment before any member sees it.
-    private void store(Group group, SyncGroupRequest request) {
+    private void store(ClassicGroup group, SyncGroupRequest request) {
         Map<String, byte[]> assignments = new HashMap<>();
         request.assignments().forEach(one -> assignments.put(one.memberId(), one.assignment()));
         var generation = group.generation();
         group.amend(new CompletingRebalance(true));
-        outbox.append(List.of(GroupRecords.metadata(group, assignments)), (error, nowMs) -> {
+        group.log().attempt(List.of(ClassicRecords.metadata(group, assignments)), (error, nowMs) -> {
             if (group.generation() != generation || !(group.state() instanceof CompletingRebalance)) {
                 return; // Meanwhile another rebalance began; the next generation writes its own record.
             }
@@ -134,7 +138,7 @@ final class SyncRequests {
         });
     }
 
-    private void refuse(ErrorCode error, RequestContext context) {
-        outbox.reply(context.token(), Rebalance.syncRefusal(error));
+    private void refuse(ErrorCode error, Caller caller) {
+        effects.reply(caller.token(), Rebalance.syncRefusal(error));
     }
 }

@@ -1,10 +1,13 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.GroupState.Dead;
-import io.highwater.broker.core.group.GroupState.Empty;
-import io.highwater.broker.core.group.GroupState.PreparingRebalance;
-import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Dead;
+import io.highwater.broker.core.group.classic.GroupState.Empty;
+import io.highwater.broker.core.group.classic.GroupState.PreparingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
 import io.highwater.broker.protocol.message.HeartbeatResponse;
@@ -14,7 +17,6 @@ import io.highwater.broker.protocol.message.LeaveGroupResponse;
 import io.highwater.broker.protocol.message.LeaveGroupResponse.MemberResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 
 /// Members that stay (heartbeats), leave (LeaveGroup) or time out (session timeout).
 final class MemberRequests {
@@ -23,30 +25,30 @@ final class MemberRequests {
 
     private final Groups groups;
     private final Rebalance rebalance;
-    private final Outbox outbox;
+    private final Effects effects;
 
-    MemberRequests(Groups groups, Rebalance rebalance, Outbox outbox) {
+    MemberRequests(Groups groups, Rebalance rebalance, Effects effects) {
         this.groups = groups;
         this.rebalance = rebalance;
-        this.outbox = outbox;
+        this.effects = effects;
     }
 
     // ---- staying
 
-    void onHeartbeat(HeartbeatRequest request, RequestContext context, long nowMs) {
+    void onHeartbeat(HeartbeatRequest request, Caller caller, long nowMs) {
         var error = heartbeat(request, nowMs);
-        outbox.reply(context.token(), new HeartbeatResponse().errorCode(error.code()));
+        effects.reply(caller.token(), new HeartbeatResponse().errorCode(error.code()));
     }
 
     private ErrorCode heartbeat(HeartbeatRequest request, long nowMs) {
         if (request.groupId().isEmpty()) {
             return ErrorCode.INVALID_GROUP_ID;
         }
-        var group = groups.find(request.groupId());
+        var group = groups.find(request.groupId(), ClassicGroup.class);
         return group.isEmpty() ? ErrorCode.UNKNOWN_MEMBER_ID : heartbeat(group.get(), request, nowMs);
     }
 
-    private ErrorCode heartbeat(Group group, HeartbeatRequest request, long nowMs) {
+    private ErrorCode heartbeat(ClassicGroup group, HeartbeatRequest request, long nowMs) {
         if (group.isDead()) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
@@ -57,7 +59,7 @@ final class MemberRequests {
         if (request.generationId() != group.generation()) {
             return ErrorCode.ILLEGAL_GENERATION;
         }
-        group.member(request.memberId()).ifPresent(member -> rebalance.extendSession(group, member, nowMs));
+        group.member(request.memberId()).ifPresent(member -> group.extendSession(member, nowMs));
         return switch (group.state()) {
             case PreparingRebalance _ -> ErrorCode.REBALANCE_IN_PROGRESS;
             case CompletingRebalance _, Stable _ -> ErrorCode.NONE;
@@ -67,46 +69,49 @@ final class MemberRequests {
 
     // ---- going
 
-    void onLeaveGroup(LeaveGroupRequest request, RequestContext context, long nowMs) {
+    void onLeaveGroup(LeaveGroupRequest request, Caller caller, long nowMs) {
         if (request.groupId().isEmpty()) {
-            refuseLeave(ErrorCode.INVALID_GROUP_ID, context);
+            refuseLeave(ErrorCode.INVALID_GROUP_ID, caller);
             return;
         }
-        var leaving = context.version() < BATCHED_LEAVE
+        var leaving = caller.version() < BATCHED_LEAVE
                 ? List.of(new MemberIdentity().memberId(request.memberId()))
                 : request.members();
-        var found = groups.find(request.groupId());
+        var found = groups.find(request.groupId(), ClassicGroup.class);
         if (found.isEmpty()) {
-            answerLeave(leaving.stream().map(MemberRequests::unknown).toList(), context);
+            answerLeave(leaving.stream().map(MemberRequests::unknown).toList(), caller);
         } else if (found.get().isDead()) {
-            refuseLeave(ErrorCode.COORDINATOR_NOT_AVAILABLE, context);
+            refuseLeave(ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
         } else {
-            leave(found.get(), leaving, context, nowMs);
+            leave(found.get(), leaving, caller, nowMs);
         }
     }
 
-    private void leave(Group group, List<MemberIdentity> leaving, RequestContext context, long nowMs) {
+    private void leave(ClassicGroup group, List<MemberIdentity> leaving, Caller caller, long nowMs) {
         var results = new ArrayList<MemberResponse>();
         for (var identity : leaving) {
             results.add(leave(group, identity));
         }
         var anybodyLeft = results.stream().anyMatch(result -> result.errorCode() == ErrorCode.NONE.code());
-        var append = anybodyLeft && !group.isEmpty() ? rebalance.startOrAdvance(group, nowMs) : OptionalLong.empty();
-        if (append.isEmpty()) {
-            answerLeave(results, context);
+        var wasAtWork = anybodyLeft && !group.isEmpty();
+        if (wasAtWork) {
+            rebalance.startOrAdvance(group, nowMs);
+        }
+        if (!wasAtWork || !group.isEmpty()) {
+            answerLeave(results, caller);
         } else {
-            outbox.alsoAfter(append.getAsLong(), (error, _) -> {
+            group.log().afterAll(nowMs, (error, _) -> {
                 if (error == ErrorCode.NONE) {
-                    answerLeave(results, context);
+                    answerLeave(results, caller);
                 } else {
-                    refuseLeave(error, context);
+                    refuseLeave(error, caller);
                 }
             });
         }
-        groups.removeIfUnused(group);
+        groups.removeIfUnused(group.group());
     }
 
-    private MemberResponse leave(Group group, MemberIdentity identity) {
+    private MemberResponse leave(ClassicGroup group, MemberIdentity identity) {
         if (identity.memberId().isEmpty()) {
             var member = group.staticMember(identity.groupInstanceId()).flatMap(group::member);
             member.ifPresent(found -> rebalance.remove(group, found));
@@ -134,27 +139,27 @@ final class MemberRequests {
                 .errorCode(error.code());
     }
 
-    private void answerLeave(List<MemberResponse> results, RequestContext context) {
+    private void answerLeave(List<MemberResponse> results, Caller caller) {
         var response = new LeaveGroupResponse();
-        if (context.version() < BATCHED_LEAVE) {
+        if (caller.version() < BATCHED_LEAVE) {
             response.errorCode(results.getFirst().errorCode());
         } else {
             response.members(new ArrayList<>(results));
         }
-        outbox.reply(context.token(), response);
+        effects.reply(caller.token(), response);
     }
 
-    private void refuseLeave(ErrorCode error, RequestContext context) {
-        outbox.reply(context.token(), new LeaveGroupResponse().errorCode(error.code()));
+    private void refuseLeave(ErrorCode error, Caller caller) {
+        effects.reply(caller.token(), new LeaveGroupResponse().errorCode(error.code()));
     }
 
     // ---- falling silent
 
-    void onSessionTimeout(Group group, String memberId, long nowMs) {
+    void onSessionTimeout(ClassicGroup group, String memberId, long nowMs) {
         if (group.isPending(memberId)) {
             rebalance.forget(group, memberId);
             rebalance.advance(group, nowMs);
-            groups.removeIfUnused(group);
+            groups.removeIfUnused(group.group());
             return;
         }
         var member = group.member(memberId);

@@ -1,4 +1,4 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupResponse;
@@ -23,26 +23,26 @@ final class JoinReplies {
     }
 
     /// The member is in the current generation; its leader gets the list of all members.
-    static JoinGroupResponse joined(Group group, Member member, short version) {
+    static JoinGroupResponse joined(ClassicGroup group, Member member, short version) {
         var response = welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
         return group.isLeader(member.id()) ? response.members(group.memberMetadata()) : response;
     }
 
     /// The member is in the current generation and only needs its id; no assignment is computed.
-    static JoinGroupResponse unchanged(Group group, Member member, short version) {
+    static JoinGroupResponse unchanged(ClassicGroup group, Member member, short version) {
         return welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
     }
 
     /// A static member came back and keeps its assignment. If it leads, it must not assign anew: newer clients are
     /// told so, older ones are told that the leader is another member: their own previous member id.
-    static JoinGroupResponse returned(Group group, Member member, String formerLeader, short version) {
+    static JoinGroupResponse returned(ClassicGroup group, Member member, String formerLeader, short version) {
         if (version < SKIP_ASSIGNMENT) {
             return welcome(group, member, version).leader(formerLeader);
         }
         return joined(group, member, version).skipAssignment(group.isLeader(member.id()));
     }
 
-    private static JoinGroupResponse welcome(Group group, Member member, short version) {
+    private static JoinGroupResponse welcome(ClassicGroup group, Member member, short version) {
         return new JoinGroupResponse()
                 .memberId(member.id())
                 .generationId(group.generation())

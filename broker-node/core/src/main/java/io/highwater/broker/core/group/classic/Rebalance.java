@@ -1,86 +1,92 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.GroupState.AwaitingJoins;
-import io.highwater.broker.core.group.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.GroupState.Dead;
-import io.highwater.broker.core.group.GroupState.Empty;
-import io.highwater.broker.core.group.GroupState.GatheringMembers;
-import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.group.classic.GroupState.AwaitingJoins;
+import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Dead;
+import io.highwater.broker.core.group.classic.GroupState.Empty;
+import io.highwater.broker.core.group.classic.GroupState.GatheringMembers;
+import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.state.Deadline;
+import io.highwater.broker.core.group.state.Effects;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupResponse;
 import io.highwater.broker.protocol.message.SyncGroupResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 
-/// Moves a group through its rebalance. Methods that may end a rebalance return the id of the append that this asked
-/// for, so that the caller can answer after the append.
+/// Moves a group through its rebalance.
 ///
 /// Map of the file: starting; the joining phase and its deadline; completing the join; the syncing phase; sessions
 /// and removal.
 final class Rebalance {
-    private final GroupSettings settings;
-    private final Outbox outbox;
-    private final Timers timers;
+    private final ClassicSettings settings;
+    private final Effects effects;
 
-    Rebalance(GroupSettings settings, Outbox outbox, Timers timers) {
+    Rebalance(ClassicSettings settings, Effects effects) {
         this.settings = settings;
-        this.outbox = outbox;
-        this.timers = timers;
+        this.effects = effects;
     }
 
     // ---- starting
 
     /// Starts a rebalance, or looks whether the running one can complete.
-    OptionalLong startOrAdvance(Group group, long nowMs) {
-        return group.state().canRebalance() ? start(group, nowMs) : advance(group, nowMs);
+    void startOrAdvance(ClassicGroup group, long nowMs) {
+        if (group.state().canRebalance()) {
+            start(group, nowMs);
+        } else {
+            advance(group, nowMs);
+        }
     }
 
-    OptionalLong start(Group group, long nowMs) {
+    void start(ClassicGroup group, long nowMs) {
         if (group.state() instanceof CompletingRebalance) {
             withdrawAssignments(group, ErrorCode.REBALANCE_IN_PROGRESS, nowMs);
         }
         endSyncPhase(group);
-        return group.isEmpty() ? gatherMembers(group, nowMs) : awaitJoins(group, nowMs);
+        if (group.isEmpty()) {
+            gatherMembers(group, nowMs);
+        } else {
+            awaitJoins(group, nowMs);
+        }
     }
 
-    private OptionalLong gatherMembers(Group group, long nowMs) {
+    private void gatherMembers(ClassicGroup group, long nowMs) {
         var delayMs = settings.initialRebalanceDelayMs();
         var remainingMs = Math.max(group.rebalanceTimeoutMs() - delayMs, 0);
         group.become(new GatheringMembers(false, delayMs, remainingMs), nowMs);
         if (delayMs == 0) {
-            return completeJoin(group, nowMs);
+            completeJoin(group, nowMs);
+        } else {
+            effects.schedule(joinDeadline(group), nowMs + delayMs);
         }
-        timers.schedule(joinDeadline(group), nowMs + delayMs);
-        return OptionalLong.empty();
     }
 
-    private OptionalLong awaitJoins(Group group, long nowMs) {
+    private void awaitJoins(ClassicGroup group, long nowMs) {
         group.become(new AwaitingJoins(), nowMs);
         if (group.everybodyJoined()) {
-            return completeJoin(group, nowMs);
+            completeJoin(group, nowMs);
+        } else {
+            effects.schedule(joinDeadline(group), nowMs + group.rebalanceTimeoutMs());
         }
-        timers.schedule(joinDeadline(group), nowMs + group.rebalanceTimeoutMs());
-        return OptionalLong.empty();
     }
 
     // ---- the joining phase and its deadline
 
     /// Completes the joining phase if all members are there. The first one of a group always runs its full delay.
-    OptionalLong advance(Group group, long nowMs) {
-        return group.state() instanceof AwaitingJoins && group.everybodyJoined()
-                ? completeJoin(group, nowMs)
-                : OptionalLong.empty();
+    void advance(ClassicGroup group, long nowMs) {
+        if (group.state() instanceof AwaitingJoins && group.everybodyJoined()) {
+            completeJoin(group, nowMs);
+        }
     }
 
     /// A new member came; that prolongs the delay of a first rebalance.
-    void memberCame(Group group) {
+    void memberCame(ClassicGroup group) {
         if (group.state() instanceof GatheringMembers gathering) {
             group.amend(new GatheringMembers(true, gathering.delayMs(), gathering.remainingMs()));
         }
     }
 
-    void onJoinDeadline(Group group, long nowMs) {
+    void onJoinDeadline(ClassicGroup group, long nowMs) {
         switch (group.state()) {
             case GatheringMembers gathering -> gatherLongerOrComplete(group, gathering, nowMs);
             case AwaitingJoins _ -> completeJoin(group, nowMs);
@@ -88,7 +94,7 @@ final class Rebalance {
         }
     }
 
-    private void gatherLongerOrComplete(Group group, GatheringMembers gathering, long nowMs) {
+    private void gatherLongerOrComplete(ClassicGroup group, GatheringMembers gathering, long nowMs) {
         if (!gathering.grew() || gathering.remainingMs() == 0) {
             completeJoin(group, nowMs);
             return;
@@ -96,46 +102,47 @@ final class Rebalance {
         var delayMs = Math.min(settings.initialRebalanceDelayMs(), gathering.remainingMs());
         var remainingMs = Math.max(gathering.remainingMs() - gathering.delayMs(), 0);
         group.amend(new GatheringMembers(false, delayMs, remainingMs));
-        timers.schedule(joinDeadline(group), nowMs + delayMs);
+        effects.schedule(joinDeadline(group), nowMs + delayMs);
     }
 
     // ---- completing the join
 
     /// Ends the joining phase with the members that are there. Dynamic members that did not come are out; static ones
     /// may be restarting and stay until their session ends.
-    private OptionalLong completeJoin(Group group, long nowMs) {
-        timers.cancel(joinDeadline(group));
+    private void completeJoin(ClassicGroup group, long nowMs) {
+        effects.cancel(joinDeadline(group));
         for (var absent : group.absentDynamicMembers()) {
             remove(group, absent);
         }
         if (!group.electJoinedLeader() && group.hasMembers()) {
-            timers.schedule(joinDeadline(group), nowMs + group.rebalanceTimeoutMs());
-            return OptionalLong.empty();
+            effects.schedule(joinDeadline(group), nowMs + group.rebalanceTimeoutMs());
+            return;
         }
         group.beginGeneration(nowMs);
         if (group.isEmpty()) {
             // If this append fails the log still names the last members; they time out when it is loaded.
-            return OptionalLong.of(outbox.append(List.of(GroupRecords.metadata(group, Map.of())), (_, _) -> {}));
+            group.log().attempt(List.of(ClassicRecords.metadata(group, Map.of())), (_, _) -> {});
+        } else {
+            welcomeEverybody(group, nowMs);
         }
-        welcomeEverybody(group, nowMs);
-        return OptionalLong.empty();
     }
 
-    private void welcomeEverybody(Group group, long nowMs) {
+    private void welcomeEverybody(ClassicGroup group, long nowMs) {
         for (var member : group.members()) {
             member.takeJoin()
-                    .ifPresent(waiting -> outbox.reply(waiting, JoinReplies.joined(group, member, waiting.version())));
+                    .ifPresent(waiting ->
+                            effects.reply(waiting.token(), JoinReplies.joined(group, member, waiting.version())));
             member.settle();
-            extendSession(group, member, nowMs);
+            group.extendSession(member, nowMs);
             group.addPendingSync(member.id());
         }
-        timers.schedule(syncDeadline(group), nowMs + group.rebalanceTimeoutMs());
+        effects.schedule(syncDeadline(group), nowMs + group.rebalanceTimeoutMs());
     }
 
     // ---- the syncing phase
 
     /// The assignment is in the log: each member gets its part.
-    void settle(Group group, Map<String, byte[]> assignments, long nowMs) {
+    void settle(ClassicGroup group, Map<String, byte[]> assignments, long nowMs) {
         for (var member : group.members()) {
             member.assign(assignments.getOrDefault(member.id(), Member.NO_ASSIGNMENT));
         }
@@ -146,37 +153,37 @@ final class Rebalance {
     }
 
     /// There will be no assignment in this generation.
-    void withdrawAssignments(Group group, ErrorCode error, long nowMs) {
+    void withdrawAssignments(ClassicGroup group, ErrorCode error, long nowMs) {
         for (var member : group.members()) {
             member.assign(Member.NO_ASSIGNMENT);
             answerSync(group, member, syncRefusal(error), nowMs);
         }
     }
 
-    SyncGroupResponse assignmentOf(Group group, Member member) {
+    SyncGroupResponse assignmentOf(ClassicGroup group, Member member) {
         return new SyncGroupResponse()
                 .protocolType(group.protocolType().orElse(null))
                 .protocolName(group.protocol().orElse(null))
                 .assignment(member.assignment());
     }
 
-    private void answerSync(Group group, Member member, SyncGroupResponse response, long nowMs) {
+    private void answerSync(ClassicGroup group, Member member, SyncGroupResponse response, long nowMs) {
         member.takeSync().ifPresent(waiting -> {
-            outbox.reply(waiting, response);
-            extendSession(group, member, nowMs);
+            effects.reply(waiting.token(), response);
+            group.extendSession(member, nowMs);
         });
     }
 
     /// The member has come for its assignment.
-    void syncArrived(Group group, Member member) {
+    void syncArrived(ClassicGroup group, Member member) {
         group.pendingSyncs().remove(member.id());
         if (group.pendingSyncs().isEmpty()) {
-            timers.cancel(syncDeadline(group));
+            effects.cancel(syncDeadline(group));
         }
     }
 
     /// Members that joined but did not fetch their assignment delay the others, so they are removed.
-    void onSyncDeadline(Group group, long nowMs) {
+    void onSyncDeadline(ClassicGroup group, long nowMs) {
         var inSyncPhase = group.state() instanceof CompletingRebalance || group.state() instanceof Stable;
         if (!inSyncPhase || group.pendingSyncs().isEmpty()) {
             return;
@@ -187,42 +194,39 @@ final class Rebalance {
         start(group, nowMs);
     }
 
-    private void endSyncPhase(Group group) {
+    private void endSyncPhase(ClassicGroup group) {
         group.pendingSyncs().clear();
-        timers.cancel(syncDeadline(group));
+        effects.cancel(syncDeadline(group));
     }
 
     // ---- sessions and removal
 
-    void extendSession(Group group, Member member, long nowMs) {
-        timers.schedule(session(group, member.id()), nowMs + member.sessionTimeoutMs());
+    void startSession(ClassicGroup group, String memberId, long timeoutMs, long nowMs) {
+        effects.schedule(session(group, memberId), nowMs + timeoutMs);
     }
 
-    void startSession(Group group, String memberId, long timeoutMs, long nowMs) {
-        timers.schedule(session(group, memberId), nowMs + timeoutMs);
-    }
-
-    void endSession(Group group, String memberId) {
-        timers.cancel(session(group, memberId));
+    void endSession(ClassicGroup group, String memberId) {
+        effects.cancel(session(group, memberId));
     }
 
     /// Takes a member out and tells it so if it is waiting. Does not start a rebalance.
-    void remove(Group group, Member member) {
-        member.takeJoin().ifPresent(waiting -> outbox.reply(waiting, JoinReplies.removed(waiting.version())));
-        member.takeSync().ifPresent(waiting -> outbox.reply(waiting, syncRefusal(ErrorCode.UNKNOWN_MEMBER_ID)));
+    void remove(ClassicGroup group, Member member) {
+        member.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), JoinReplies.removed(waiting.version())));
+        member.takeSync()
+                .ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.UNKNOWN_MEMBER_ID)));
         forget(group, member.id());
     }
 
     /// Takes a pending member out.
-    void forget(Group group, String memberId) {
+    void forget(ClassicGroup group, String memberId) {
         group.remove(memberId);
         endSession(group, memberId);
     }
 
     /// A static member came back under another id while the old incarnation may still be waiting.
     void fence(Member old) {
-        old.takeJoin().ifPresent(waiting -> outbox.reply(waiting, fencedJoin(old, waiting)));
-        old.takeSync().ifPresent(waiting -> outbox.reply(waiting, syncRefusal(ErrorCode.FENCED_INSTANCE_ID)));
+        old.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), fencedJoin(old, waiting)));
+        old.takeSync().ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.FENCED_INSTANCE_ID)));
     }
 
     private static JoinGroupResponse fencedJoin(Member old, Waiting waiting) {
@@ -233,15 +237,15 @@ final class Rebalance {
         return new SyncGroupResponse().errorCode(error.code());
     }
 
-    private static GroupTimer joinDeadline(Group group) {
-        return new GroupTimer.JoinDeadline(group.id());
+    private static Deadline joinDeadline(ClassicGroup group) {
+        return Deadline.join(group.id());
     }
 
-    private static GroupTimer syncDeadline(Group group) {
-        return new GroupTimer.SyncDeadline(group.id());
+    private static Deadline syncDeadline(ClassicGroup group) {
+        return Deadline.sync(group.id());
     }
 
-    private static GroupTimer session(Group group, String memberId) {
-        return new GroupTimer.SessionTimeout(group.id(), memberId);
+    private static Deadline session(ClassicGroup group, String memberId) {
+        return Deadline.session(group.id(), memberId);
     }
 }

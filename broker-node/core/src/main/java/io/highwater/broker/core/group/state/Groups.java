@@ -1,6 +1,7 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.state;
 
 import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,50 +11,67 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// All groups of one coordinator, and the memory that they take.
-final class Groups {
+public final class Groups {
+    /// The time of a group that is first seen through a record without one.
+    public static final long UNKNOWN_TIME = -1;
+
     private final Map<String, Group> byId = new LinkedHashMap<>();
 
     /// By producer id, where its open transaction has committed offsets.
     private final Map<Long, Set<Place>> byTransaction = new HashMap<>();
 
     private final Budget budget;
+    private final Effects effects;
+    private final BiFunction<Group, Long, GroupKind> blank;
 
     /// What the budget counts for each group, by its id.
     private final Map<String, Charge> charges = new HashMap<>();
 
-    private final Set<String> resized = new LinkedHashSet<>();
+    private final Set<String> changed = new LinkedHashSet<>();
 
     private record Place(String groupId, TopicPartition partition) {}
 
     private record Charge(String owner, long bytes) {}
 
     /// @param budget shared with the other coordinators of the node
-    Groups(Budget budget) {
+    /// @param blank  makes the kind of a group that has had no members yet, at a time in milliseconds
+    public Groups(Budget budget, Effects effects, BiFunction<Group, Long, GroupKind> blank) {
         this.budget = budget;
+        this.effects = effects;
+        this.blank = blank;
     }
 
-    Optional<Group> find(String groupId) {
+    public Optional<Group> find(String groupId) {
         return Optional.ofNullable(byId.get(groupId));
     }
 
-    Group findOrCreate(String groupId, long nowMs) {
+    /// The members of a group, if it exists and is of this kind.
+    public <K extends GroupKind> Optional<K> find(String groupId, Class<K> kind) {
+        return find(groupId).flatMap(group -> group.as(kind));
+    }
+
+    public Group findOrCreate(String groupId, long nowMs) {
         return byId.computeIfAbsent(groupId, id -> {
-            resized.add(id);
-            return new Group(id, nowMs, group -> resized.add(group.id()));
+            changed.add(id);
+            return new Group(id, effects, group -> blank.apply(group, nowMs), group -> changed.add(group.id()));
         });
     }
 
     /// Whether the group's owner has room for so many more bytes, and for the group itself if it is new.
-    boolean mayGrow(Group group, long bytes) {
+    public boolean mayGrow(Group group, long bytes) {
         return budget.admits(group.owner(), charges.containsKey(group.id()) ? bytes : bytes + group.bytes());
     }
 
-    /// Tells the budget what has changed; after each input.
-    void weigh() {
-        for (var id : resized) {
+    /// Tells the budget what has changed, and writes what waits; after each input.
+    public void settle() {
+        for (var id : changed) {
             var group = byId.get(id);
+            if (group != null) {
+                group.log().flush();
+            }
             var charge = group == null ? null : new Charge(group.owner(), group.bytes());
             var before = charge == null ? charges.remove(id) : charges.put(id, charge);
             if (before != null) {
@@ -63,25 +81,34 @@ final class Groups {
                 budget.add(charge.owner(), charge.bytes());
             }
         }
-        resized.clear();
+        changed.clear();
     }
 
-    void remove(String groupId) {
+    public void remove(String groupId) {
         byId.remove(groupId);
-        resized.add(groupId);
+        changed.add(groupId);
     }
 
     /// Forgets a group that was created for a request and then not needed.
-    void removeIfUnused(Group group) {
+    public void removeIfUnused(Group group) {
         if (group.isUnused()) {
             remove(group.id());
         }
     }
 
+    /// Replays the tombstone that ends a kind of group. The offsets have tombstones of their own, and stay when a
+    /// group only changes its kind.
+    public void replayEnd(String groupId, Class<? extends GroupKind> kind) {
+        find(groupId).filter(group -> kind.isInstance(group.kind())).ifPresent(group -> {
+            group.restore(blank.apply(group, UNKNOWN_TIME));
+            removeIfUnused(group);
+        });
+    }
+
     /// Takes an offset whose record is in the log.
     ///
     /// @param producerId of the transaction that the record is part of, negative for none
-    void putOffset(Group group, TopicPartition partition, CommittedOffset offset, long producerId) {
+    public void putOffset(Group group, TopicPartition partition, CommittedOffset offset, long producerId) {
         if (producerId < 0) {
             group.offsets().put(partition.topic(), partition.partition(), offset);
         } else {
@@ -92,7 +119,7 @@ final class Groups {
         }
     }
 
-    void endTransaction(long producerId, boolean commits) {
+    public void endTransaction(long producerId, boolean commits) {
         for (var place : byTransaction.getOrDefault(producerId, Set.of())) {
             find(place.groupId()).ifPresent(group -> group.offsets().settle(producerId, place.partition(), commits));
         }
@@ -100,12 +127,14 @@ final class Groups {
     }
 
     /// A snapshot: groups may be removed while it is walked.
-    Collection<Group> all() {
+    public Collection<Group> all() {
         return List.copyOf(byId.values());
     }
 
-    void clear() {
-        resized.addAll(byId.keySet());
+    /// Forgets everything. Whoever waits for a record is told the error.
+    public void clear(ErrorCode error, long nowMs) {
+        all().forEach(group -> group.log().abandon(error, nowMs));
+        changed.addAll(byId.keySet());
         byId.clear();
         byTransaction.clear();
     }

@@ -1,5 +1,7 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.offset;
 
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.Offsets;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
@@ -12,16 +14,21 @@ import java.util.Optional;
 ///
 /// Offsets are served even while the group is being deleted: they are valid until its tombstones are written, and a
 /// consumer without an offset would start from the beginning.
-final class OffsetReads {
+public final class OffsetReads {
     private static final long NO_OFFSET = -1;
-    private static final Offsets NONE = new Offsets("", () -> {});
+    private static final Offsets NONE = Offsets.none();
 
     private OffsetReads() {}
 
-    static OffsetFetchResponseGroup fetch(
+    public static OffsetFetchResponseGroup fetch(
             Optional<Group> group, OffsetFetchRequestGroup request, boolean requireStable) {
-        var offsets = group.map(Group::offsets).orElse(NONE);
         var response = new OffsetFetchResponseGroup().groupId(request.groupId());
+        var error = group.map(found -> found.kind().admitFetch(request.memberId(), request.memberEpoch()))
+                .orElse(ErrorCode.NONE);
+        if (error != ErrorCode.NONE) {
+            return response.errorCode(error.code());
+        }
+        var offsets = group.map(Group::offsets).orElse(NONE);
         return request.topics() == null
                 ? all(offsets, response, requireStable)
                 : selected(offsets, request, response, requireStable);

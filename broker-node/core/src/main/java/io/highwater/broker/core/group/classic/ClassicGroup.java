@@ -1,14 +1,21 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
 import io.highwater.broker.core.InvariantViolation;
-import io.highwater.broker.core.group.GroupState.Dead;
-import io.highwater.broker.core.group.GroupState.Empty;
-import io.highwater.broker.core.group.GroupState.PreparingRebalance;
-import io.highwater.broker.core.group.GroupState.Stable;
-import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.core.group.classic.GroupState.Dead;
+import io.highwater.broker.core.group.classic.GroupState.Empty;
+import io.highwater.broker.core.group.classic.GroupState.PreparingRebalance;
+import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.state.Deadline;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.GroupKind;
+import io.highwater.broker.core.group.state.GroupLog;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.highwater.broker.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
+import io.highwater.broker.protocol.message.ListGroupsResponse;
+import io.highwater.broker.protocol.message.OffsetCommitRequest;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,26 +24,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One group: its members, its generation and its offsets. Holds the facts and answers questions about them; what
-/// happens when is decided by [Rebalance] and the request classes.
+/// The members of a classic group and their generation. Holds the facts and answers questions about them; what happens
+/// when is decided by [Rebalance] and the request classes.
 ///
 /// Map of the file: memory; identity and state; members coming and going; static members; the joining phase;
-/// protocols; the next generation; checks of a member's claims.
-final class Group {
-    /// What a group takes on the heap without its members, its offsets and the characters of its id.
-    private static final int BYTES = 900;
-
+/// protocols; the next generation; checks of a member's claims; offsets; the end.
+public final class ClassicGroup implements GroupKind {
     /// The protocol type of consumers, whose subscriptions we can read.
     static final String CONSUMER = "consumer";
 
-    private final String id;
-    private final Offsets offsets;
-    private final Consumer<Group> onResize;
+    private final Group group;
+    private final Effects effects;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> staticMembers = new LinkedHashMap<>();
     private final Set<String> pendingJoins = new LinkedHashSet<>();
@@ -49,58 +52,47 @@ final class Group {
     private @Nullable String leader;
     private @Nullable Set<String> subscribedTopics;
 
-    private String owner = Budget.ANONYMOUS;
-
     /// Negative while it has to be counted again.
     private long membersBytes;
 
-    /// @param onResize hears that [#bytes] may have changed
-    Group(String id, long nowMs, Consumer<Group> onResize) {
-        this.id = id;
+    /// A group that has had no members yet.
+    public ClassicGroup(Group group, Effects effects, long nowMs) {
+        this.group = group;
+        this.effects = effects;
         this.stateSinceMs = nowMs;
-        this.onResize = onResize;
-        this.offsets = new Offsets(id, () -> onResize.accept(this));
     }
 
     // ---- memory
 
-    /// The user whose share of the memory for groups it takes.
-    String owner() {
-        return owner;
-    }
-
-    /// A group without a known owner goes to the first user that joins it or commits to it.
-    void adopt(String user) {
-        if (owner.equals(Budget.ANONYMOUS) && !user.equals(owner)) {
-            owner = user;
-            onResize.accept(this);
-        }
-    }
-
-    /// About what it takes on the heap.
-    long bytes() {
+    @Override
+    public long bytes() {
         if (membersBytes < 0) {
             membersBytes = members.values().stream().mapToLong(Member::bytes).sum()
                     + pendingJoins.stream().mapToLong(Member::pendingBytes).sum()
                     + (protocolType == null ? 0 : 2L * protocolType.length());
         }
-        return BYTES + 2L * id.length() + membersBytes + offsets.bytes();
+        return membersBytes;
     }
 
     /// Members have come, gone or brought something else.
     void membersChanged() {
         membersBytes = -1;
-        onResize.accept(this);
+        group.changed();
     }
 
     // ---- identity and state
 
     String id() {
-        return id;
+        return group.id();
     }
 
-    Offsets offsets() {
-        return offsets;
+    /// What it has in common with groups of other kinds.
+    Group group() {
+        return group;
+    }
+
+    GroupLog log() {
+        return group.log();
     }
 
     GroupState state() {
@@ -143,21 +135,23 @@ final class Group {
         return memberId.equals(leader);
     }
 
-    boolean isEmpty() {
+    @Override
+    public boolean isEmpty() {
         return state instanceof Empty;
     }
 
-    boolean isDead() {
+    @Override
+    public boolean isDead() {
         return state instanceof Dead;
     }
 
-    /// True when nothing would be lost by forgetting the group.
-    boolean isUnused() {
-        return isEmpty()
-                && generation == 0
-                && pendingJoins.isEmpty()
-                && offsets.isEmpty()
-                && !offsets.hasCommitsInFlight();
+    @Override
+    public ListGroupsResponse.ListedGroup listed() {
+        return new ListGroupsResponse.ListedGroup()
+                .groupId(id())
+                .protocolType(protocolType().orElse(""))
+                .groupState(state.displayName())
+                .groupType("classic");
     }
 
     // ---- members coming and going
@@ -183,7 +177,7 @@ final class Group {
             protocolType = memberProtocolType;
         }
         if (member.instanceId() != null && staticMembers.putIfAbsent(member.instanceId(), member.id()) != null) {
-            throw new InvariantViolation("group " + id + " already has the static member " + member.instanceId());
+            throw new InvariantViolation("group " + id() + " already has the static member " + member.instanceId());
         }
         if (leader == null) {
             leader = member.id();
@@ -233,7 +227,7 @@ final class Group {
     Member replaceStaticMember(String instanceId, String oldId, String newId) {
         var old = members.remove(oldId);
         if (old == null) {
-            throw new InvariantViolation("group " + id + " has no member " + oldId + " to replace");
+            throw new InvariantViolation("group " + id() + " has no member " + oldId + " to replace");
         }
         var renamed = old.renamed(newId);
         membersChanged();
@@ -326,7 +320,7 @@ final class Group {
         for (var member : members.values()) {
             var vote = member.vote(candidates)
                     .orElseThrow(() -> new InvariantViolation(
-                            "member " + member.id() + " of group " + id + " shares no protocol with the others"));
+                            "member " + member.id() + " of group " + id() + " shares no protocol with the others"));
             votes.merge(vote, 1, Integer::sum);
         }
         return mostVotes(votes);
@@ -348,14 +342,10 @@ final class Group {
         return CONSUMER.equals(protocolType);
     }
 
-    /// False only if it is known that no member reads the topic. A consumer group with an unreadable subscription
-    /// counts as reading every topic.
-    boolean isSubscribedTo(String topic) {
+    /// A group of consumers with an unreadable subscription counts as reading every topic.
+    @Override
+    public boolean isSubscribedTo(String topic) {
         return subscribedTopics == null ? isConsumerGroup() : subscribedTopics.contains(topic);
-    }
-
-    boolean knowsSubscription() {
-        return subscribedTopics != null;
     }
 
     private @Nullable Set<String> readSubscriptions() {
@@ -444,5 +434,104 @@ final class Group {
 
     boolean isPreparing() {
         return state instanceof PreparingRebalance;
+    }
+
+    /// The member has given a sign of life.
+    void extendSession(Member member, long nowMs) {
+        effects.schedule(Deadline.session(id(), member.id()), nowMs + member.sessionTimeoutMs());
+    }
+
+    // ---- offsets
+
+    @Override
+    public ErrorCode admitCommit(OffsetCommitRequest request, boolean isTransactional, short version, long nowMs) {
+        var isSimple = request.generationIdOrMemberEpoch() < 0;
+        if (isSimple && isEmpty()) {
+            return ErrorCode.NONE;
+        }
+        if (isSimple && request.memberId().isEmpty() && request.groupInstanceId() == null) {
+            // Offsets of a group at work belong to its members. Producers before KIP-447 cannot name one.
+            return isTransactional ? ErrorCode.NONE : ErrorCode.UNKNOWN_MEMBER_ID;
+        }
+        var error = checkCommitter(request, isTransactional);
+        if (error == ErrorCode.NONE && !isTransactional) {
+            member(request.memberId()).ifPresent(member -> extendSession(member, nowMs));
+        }
+        return error;
+    }
+
+    private ErrorCode checkCommitter(OffsetCommitRequest request, boolean isTransactional) {
+        var error = check(request.memberId(), request.groupInstanceId());
+        if (error != ErrorCode.NONE) {
+            return error;
+        }
+        if (request.generationIdOrMemberEpoch() != generation) {
+            return ErrorCode.ILLEGAL_GENERATION;
+        }
+        // While members join they may still commit what they read before; once a new generation exists they may not.
+        // A transaction may: the next owner of the partition waits for its end.
+        return state instanceof GroupState.CompletingRebalance && !isTransactional
+                ? ErrorCode.REBALANCE_IN_PROGRESS
+                : ErrorCode.NONE;
+    }
+
+    @Override
+    public ErrorCode admitFetch(@Nullable String memberId, int memberEpoch) {
+        return ErrorCode.NONE;
+    }
+
+    @Override
+    public ErrorCode admitOffsetDelete() {
+        return isEmpty() || isConsumerGroup() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
+    }
+
+    @Override
+    public boolean isAtWork() {
+        return state instanceof Stable;
+    }
+
+    /// For an empty group, that is when its last member left. For simple consumers, and for topics that an active group
+    /// no longer reads, it is the time of the commit.
+    @Override
+    public OptionalLong retentionBaseMs(long commitTimestampMs) {
+        if (protocolType == null) {
+            return OptionalLong.of(commitTimestampMs);
+        }
+        if (isEmpty()) {
+            return OptionalLong.of(stateSinceMs < 0 ? commitTimestampMs : stateSinceMs);
+        }
+        return subscribedTopics != null && isAtWork() ? OptionalLong.of(commitTimestampMs) : OptionalLong.empty();
+    }
+
+    // ---- the end
+
+    @Override
+    public boolean isAbandoned() {
+        return isEmpty() && pendingJoins.isEmpty();
+    }
+
+    @Override
+    public boolean isBlank() {
+        return isAbandoned() && generation == 0;
+    }
+
+    @Override
+    public List<Entry> tombstones() {
+        return List.of(ClassicRecords.tombstone(id()));
+    }
+
+    @Override
+    public void doom() {
+        for (var pending : List.copyOf(pendingJoins)) {
+            remove(pending);
+            effects.cancel(Deadline.session(id(), pending));
+        }
+        // The time stays: if the deletion fails, the retention of the empty group is counted from it.
+        amend(new Dead());
+    }
+
+    @Override
+    public void revive() {
+        amend(new Empty());
     }
 }

@@ -1,4 +1,4 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
 /// Where a classic group stands in its life. A state holds only what that state knows.
 ///

@@ -1,5 +1,6 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.classic;
 
+import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.protocol.message.DescribeGroupsResponse.DescribedGroupMember;
 import io.highwater.broker.protocol.message.JoinGroupRequest;
 import io.highwater.broker.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One member of a classic group. Owned by its [Group].
+/// One member of a classic group. Owned by its [ClassicGroup].
 final class Member {
     static final byte[] NO_ASSIGNMENT = new byte[0];
 
@@ -47,13 +48,13 @@ final class Member {
     }
 
     /// A member that has just asked to join.
-    static Member joining(String id, JoinGroupRequest request, RequestContext context) {
+    static Member joining(String id, JoinGroupRequest request, Caller caller) {
         var member = new Member(
                 id,
                 request.groupInstanceId(),
-                context.clientId(),
-                context.clientHost(),
-                rebalanceTimeoutMs(request, context.version()),
+                caller.clientId(),
+                caller.clientHost(),
+                rebalanceTimeoutMs(request, caller.version()),
                 request.sessionTimeoutMs(),
                 request.protocols());
         member.isNew = true;

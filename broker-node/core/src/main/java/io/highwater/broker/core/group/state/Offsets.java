@@ -1,4 +1,4 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.state;
 
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /// The committed offsets of one group, those that wait for the end of a transaction, and which partitions have commits
 /// on their way to the log.
-final class Offsets {
+public final class Offsets {
     /// What an offset takes on the heap without its note.
     private static final int OFFSET_BYTES = 160;
 
@@ -38,13 +38,18 @@ final class Offsets {
         this.onResize = onResize;
     }
 
+    /// Those of a group that does not exist.
+    public static Offsets none() {
+        return new Offsets("", () -> {});
+    }
+
     /// About what they take on the heap.
     long bytes() {
         return bytes;
     }
 
     /// By how much [#bytes] would grow with this offset. Not at all when it only moves on, also in a transaction.
-    long growth(TopicPartition id, CommittedOffset offset) {
+    public long growth(TopicPartition id, CommittedOffset offset) {
         return Math.max(
                 0,
                 bytes(offset)
@@ -73,7 +78,7 @@ final class Offsets {
         }
     }
 
-    Optional<CommittedOffset> find(String topic, int partition) {
+    public Optional<CommittedOffset> find(String topic, int partition) {
         var partitions = committed.get(topic);
         return partitions == null ? Optional.empty() : Optional.ofNullable(partitions.get(partition));
     }
@@ -123,7 +128,7 @@ final class Offsets {
         }
     }
 
-    void remove(String topic, int partition) {
+    public void remove(String topic, int partition) {
         var id = new TopicPartition(topic, partition);
         change(id, () -> {
             pending.remove(id);
@@ -134,22 +139,22 @@ final class Offsets {
         });
     }
 
-    void commitStarted(TopicPartition partition) {
+    public void commitStarted(TopicPartition partition) {
         commitsInFlight.merge(partition, 1, Integer::sum);
     }
 
-    void commitEnded(TopicPartition partition) {
+    public void commitEnded(TopicPartition partition) {
         commitsInFlight.computeIfPresent(partition, (_, count) -> count == 1 ? null : count - 1);
     }
 
     /// True when a newer offset for the partition is on its way to the log, or waits for its transaction.
-    boolean isUnstable(String topic, int partition) {
+    public boolean isUnstable(String topic, int partition) {
         var id = new TopicPartition(topic, partition);
         return commitsInFlight.containsKey(id) || pending.containsKey(id);
     }
 
     /// Whether `offset` repeats a commit of less than `withinMs` before, and no other is about to replace that.
-    boolean holds(TopicPartition id, CommittedOffset offset, long withinMs) {
+    public boolean holds(TopicPartition id, CommittedOffset offset, long withinMs) {
         var known = find(id.topic(), id.partition());
         return known.isPresent() && offset.repeats(known.get(), withinMs) && !isUnstable(id.topic(), id.partition());
     }
@@ -163,12 +168,12 @@ final class Offsets {
     }
 
     /// All offsets by topic and partition, sorted.
-    NavigableMap<String, ? extends NavigableMap<Integer, CommittedOffset>> all() {
+    public NavigableMap<String, ? extends NavigableMap<Integer, CommittedOffset>> all() {
         return committed;
     }
 
     /// Every partition that has an offset or is about to get one.
-    List<TopicPartition> partitions() {
+    public List<TopicPartition> partitions() {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         committed.forEach((topic, offsets) ->
                 offsets.keySet().forEach(partition -> partitions.add(new TopicPartition(topic, partition))));

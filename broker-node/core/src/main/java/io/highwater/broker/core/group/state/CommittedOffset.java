@@ -1,4 +1,4 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.state;
 
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.coordinator.OffsetCommitValue;
@@ -11,10 +11,10 @@ import io.highwater.broker.protocol.coordinator.OffsetCommitValue;
 /// @param commitTimestampMs when the commit arrived
 /// @param expireTimestampMs when it expires if an old client has set that, -1 for the coordinator's own retention
 /// @param topicId           id of the topic, zero when the client named it
-record CommittedOffset(
+public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, Uuid topicId) {
 
-    static CommittedOffset of(OffsetCommitValue value) {
+    public static CommittedOffset of(OffsetCommitValue value) {
         return new CommittedOffset(
                 value.offset(),
                 value.leaderEpoch(),
@@ -39,7 +39,7 @@ record CommittedOffset(
     /// True when the offset is not needed any more.
     ///
     /// @param baseMs when its retention time began to run
-    boolean isExpired(long baseMs, long nowMs, long retentionMs) {
+    public boolean isExpired(long baseMs, long nowMs, long retentionMs) {
         return expireTimestampMs >= 0 ? nowMs >= expireTimestampMs : nowMs - baseMs >= retentionMs;
     }
 }

@@ -1,7 +1,10 @@
-package io.highwater.broker.core.group;
+package io.highwater.broker.core.group.offset;
 
-import io.highwater.broker.core.group.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.GroupState.Stable;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.CommittedOffset;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -18,7 +21,7 @@ import java.util.List;
 ///
 /// An offset is visible only after its record is in the log: a reader must never be sent to an offset that is then
 /// forgotten.
-final class OffsetCommits {
+public final class OffsetCommits {
     /// From this version on an unknown group is called by its name.
     private static final short NAMES_UNKNOWN_GROUP = 9;
 
@@ -29,40 +32,37 @@ final class OffsetCommits {
     /// without lag is healthy to it.
     private static final long REPEAT_MS = 600_000;
 
-    private final GroupSettings settings;
+    private final OffsetSettings settings;
     private final Groups groups;
-    private final Rebalance rebalance;
-    private final Outbox outbox;
+    private final Effects effects;
 
-    OffsetCommits(GroupSettings settings, Groups groups, Rebalance rebalance, Outbox outbox) {
+    public OffsetCommits(OffsetSettings settings, Groups groups, Effects effects) {
         this.settings = settings;
         this.groups = groups;
-        this.rebalance = rebalance;
-        this.outbox = outbox;
+        this.effects = effects;
     }
 
     /// @param producer whose transaction the commit is part of; [ProducerIdAndEpoch#NONE] for none
-    void on(OffsetCommitRequest request, ProducerIdAndEpoch producer, RequestContext context, long nowMs) {
+    public void on(OffsetCommitRequest request, ProducerIdAndEpoch producer, Caller caller, long nowMs) {
         var known = groups.find(request.groupId());
         if (known.isEmpty() && !isSimple(request)) {
-            var error = context.version() >= NAMES_UNKNOWN_GROUP
+            var error = caller.version() >= NAMES_UNKNOWN_GROUP
                     ? ErrorCode.GROUP_ID_NOT_FOUND
                     : ErrorCode.ILLEGAL_GENERATION;
-            outbox.reply(context.token(), refusal(request, error));
+            effects.reply(caller.token(), refusal(request, error));
             return;
         }
         // A commit without a member creates the group: that is how tools set offsets before the first consumer.
         var group = groups.findOrCreate(request.groupId(), nowMs);
-        group.adopt(context.user());
+        group.adopt(caller.user());
         var isTransactional = !producer.equals(ProducerIdAndEpoch.NONE);
-        var error = check(group, request, isTransactional);
+        var error = group.kind().isDead()
+                ? ErrorCode.COORDINATOR_NOT_AVAILABLE
+                : group.kind().admitCommit(request, isTransactional, caller.version(), nowMs);
         if (error == ErrorCode.NONE) {
-            if (!isTransactional && (group.state() instanceof Stable || group.isPreparing())) {
-                group.member(request.memberId()).ifPresent(member -> rebalance.extendSession(group, member, nowMs));
-            }
-            commit(group, request, producer, context, nowMs);
+            commit(group, request, producer, caller, nowMs);
         } else {
-            outbox.reply(context.token(), refusal(request, error));
+            effects.reply(caller.token(), refusal(request, error));
         }
         groups.removeIfUnused(group);
     }
@@ -71,38 +71,8 @@ final class OffsetCommits {
         return request.generationIdOrMemberEpoch() < 0;
     }
 
-    private static ErrorCode check(Group group, OffsetCommitRequest request, boolean isTransactional) {
-        if (group.isDead()) {
-            return ErrorCode.COORDINATOR_NOT_AVAILABLE;
-        }
-        if (isSimple(request) && group.isEmpty()) {
-            return ErrorCode.NONE;
-        }
-        var claimsMembership = !isSimple(request) || !request.memberId().isEmpty() || request.groupInstanceId() != null;
-        if (!claimsMembership) {
-            // Offsets of a group at work belong to its members. Producers before KIP-447 cannot name one.
-            return isTransactional ? ErrorCode.NONE : ErrorCode.UNKNOWN_MEMBER_ID;
-        }
-        return checkMember(group, request, isTransactional);
-    }
-
-    private static ErrorCode checkMember(Group group, OffsetCommitRequest request, boolean isTransactional) {
-        var error = group.check(request.memberId(), request.groupInstanceId());
-        if (error != ErrorCode.NONE) {
-            return error;
-        }
-        if (request.generationIdOrMemberEpoch() != group.generation()) {
-            return ErrorCode.ILLEGAL_GENERATION;
-        }
-        // While members join they may still commit what they read before; once a new generation exists they may not.
-        // A transaction may: the next owner of the partition waits for its end.
-        return group.state() instanceof CompletingRebalance && !isTransactional
-                ? ErrorCode.REBALANCE_IN_PROGRESS
-                : ErrorCode.NONE;
-    }
-
     private void commit(
-            Group group, OffsetCommitRequest request, ProducerIdAndEpoch producer, RequestContext context, long nowMs) {
+            Group group, OffsetCommitRequest request, ProducerIdAndEpoch producer, Caller caller, long nowMs) {
         var newest = new LinkedHashMap<TopicPartition, Commit>();
         var response = new OffsetCommitResponse();
         for (var topic : request.topics()) {
@@ -119,11 +89,11 @@ final class OffsetCommits {
         }
         var accepted = List.copyOf(newest.values());
         if (accepted.isEmpty() || (producer.equals(ProducerIdAndEpoch.NONE) && changeNothing(group, accepted))) {
-            outbox.reply(context.token(), response);
+            effects.reply(caller.token(), response);
         } else if (groups.mayGrow(group, growth(group, accepted))) {
-            store(group, accepted, producer, request, response, context);
+            store(group, accepted, producer, request, response, caller);
         } else {
-            outbox.reply(context.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+            effects.reply(caller.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
         }
     }
 
@@ -136,7 +106,7 @@ final class OffsetCommits {
     }
 
     private boolean changeNothing(Group group, List<Commit> commits) {
-        if (!(group.state() instanceof Stable)) {
+        if (!group.kind().isAtWork()) {
             return false;
         }
         // The time of a commit may decide when its offset expires.
@@ -160,16 +130,19 @@ final class OffsetCommits {
             ProducerIdAndEpoch producer,
             OffsetCommitRequest request,
             OffsetCommitResponse response,
-            RequestContext context) {
+            Caller caller) {
         commits.forEach(commit -> group.offsets().commitStarted(commit.partition()));
-        outbox.append(commits.stream().map(commit -> commit.record(group)).toList(), producer, (error, _) -> {
+        var entries = commits.stream()
+                .map(commit -> OffsetRecords.offset(group, commit.partition(), commit.offset()))
+                .toList();
+        effects.append(entries, group.owner(), producer, (error, _) -> {
             for (var commit : commits) {
                 group.offsets().commitEnded(commit.partition());
                 if (error == ErrorCode.NONE) {
                     groups.putOffset(group, commit.partition(), commit.offset(), producer.id());
                 }
             }
-            outbox.reply(context.token(), error == ErrorCode.NONE ? response : refusal(request, error));
+            effects.reply(caller.token(), error == ErrorCode.NONE ? response : refusal(request, error));
             groups.removeIfUnused(group);
         });
     }
@@ -190,11 +163,6 @@ final class OffsetCommits {
                     request.retentionTimeMs() < 0 ? NO_EXPIRY : nowMs + request.retentionTimeMs(),
                     topic.topicId());
             return new Commit(new TopicPartition(topic.name(), partition.partitionIndex()), offset);
-        }
-
-        GroupRecord record(Group group) {
-            return GroupRecords.offset(group.id(), partition.topic(), partition.partition(), offset)
-                    .ownedBy(group.owner());
         }
     }
 

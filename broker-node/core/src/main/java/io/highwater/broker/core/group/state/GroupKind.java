@@ -1,0 +1,63 @@
+package io.highwater.broker.core.group.state;
+
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.ListGroupsResponse;
+import io.highwater.broker.protocol.message.OffsetCommitRequest;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// The members of a [Group], by the rules of one protocol. These are the questions that offsets and tools have for
+/// every kind. A group can change its kind and keeps its offsets.
+public interface GroupKind {
+    /// The id, type, state and protocol type, as ListGroups shows them.
+    ListGroupsResponse.ListedGroup listed();
+
+    /// About what it takes on the heap, in bytes.
+    long bytes();
+
+    // ---- offsets
+
+    /// Whether the sender of a commit may move these offsets.
+    ErrorCode admitCommit(OffsetCommitRequest request, boolean isTransactional, short version, long nowMs);
+
+    /// Whether the sender may read offsets.
+    ///
+    /// @param memberId null, with a negative epoch, from a client that does not claim to be a member
+    ErrorCode admitFetch(@Nullable String memberId, int memberEpoch);
+
+    /// Whether offsets of topics that no member reads may be deleted now.
+    ErrorCode admitOffsetDelete();
+
+    /// False only if it is known that no member reads the topic.
+    boolean isSubscribedTo(String topic);
+
+    /// Whether members are at work, so that the time of a commit does not decide when its offset expires.
+    boolean isAtWork();
+
+    /// From when the retention of an offset is counted, if no member reads its topic. Empty while it does not expire.
+    OptionalLong retentionBaseMs(long commitTimestampMs);
+
+    // ---- the end
+
+    /// True without members.
+    boolean isEmpty();
+
+    /// True without members, and without clients that are about to become members.
+    boolean isAbandoned();
+
+    /// True when the log has no record of it and nothing would be lost by forgetting it.
+    boolean isBlank();
+
+    /// The tombstones of all its records, in an order that Apache Kafka can replay.
+    List<Entry> tombstones();
+
+    /// The empty group is being deleted: clients are asked to come back later.
+    void doom();
+
+    /// The deletion has failed.
+    void revive();
+
+    /// True between [#doom] and [#revive].
+    boolean isDead();
+}

@@ -1,0 +1,146 @@
+package io.highwater.broker.core.group.state;
+
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.wire.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// The records of one group's members on their way to the log. One batch is in flight at a time, so the log never has
+/// a later change without an earlier one. What changes meanwhile is written together, each key once.
+///
+/// There are two ways to write:
+///
+/// - [#put]: the change has happened in memory, and its record is repeated until it is written. Nothing is rolled
+///   back. To a client that is told of a failure, that looks like a lost answer.
+/// - [#attempt]: one try, after which the caller goes on or rolls back.
+public final class GroupLog {
+    private final BiConsumer<List<Entry>, Completion> append;
+    private final Runnable onWork;
+    private final ArrayDeque<Batch> batches = new ArrayDeque<>(2);
+    private long lastNumber;
+    private boolean isInFlight;
+    private boolean isFailing;
+    private boolean isWanted;
+
+    private static final class Batch {
+        final long number;
+        final boolean isRepeated;
+        final LinkedHashMap<Message, Entry> entries = new LinkedHashMap<>();
+        final List<Completion> waiting = new ArrayList<>();
+        boolean isOpen;
+
+        Batch(long number, boolean isRepeated) {
+            this.number = number;
+            this.isRepeated = isRepeated;
+            this.isOpen = isRepeated;
+        }
+    }
+
+    /// @param onWork hears that [#flush] has something to do
+    GroupLog(BiConsumer<List<Entry>, Completion> append, Runnable onWork) {
+        this.append = append;
+        this.onWork = onWork;
+    }
+
+    /// Writes a record, however many tries that takes. Returns its position for [#after].
+    public long put(Entry entry) {
+        var last = batches.peekLast();
+        var batch = last != null && last.isOpen ? last : add(true);
+        batch.entries.putLast(entry.key(), entry);
+        return batch.number;
+    }
+
+    /// Tries once to write the entries as one batch.
+    public void attempt(List<Entry> entries, Completion completion) {
+        var batch = add(false);
+        entries.forEach(entry -> batch.entries.put(entry.key(), entry));
+        batch.waiting.add(completion);
+    }
+
+    /// Goes on when everything up to a position is written, or has failed; at once if it is written already.
+    public void after(long position, long nowMs, Completion completion) {
+        for (var batch : batches) {
+            if (batch.number == position) {
+                batch.waiting.add(completion);
+                retry();
+                return;
+            }
+        }
+        completion.done(ErrorCode.NONE, nowMs);
+    }
+
+    /// As [#after], for everything so far.
+    public void afterAll(long nowMs, Completion completion) {
+        after(lastNumber, nowMs, completion);
+    }
+
+    /// True while records that must be written could not be. The caller takes nothing new on, so that they stay few.
+    public boolean isFailing() {
+        return isFailing;
+    }
+
+    /// Tries again what has failed. Requests set the pace of that: while nobody asks, nobody depends on the records.
+    public void retry() {
+        if (!batches.isEmpty()) {
+            isWanted = true;
+            onWork.run();
+        }
+    }
+
+    /// Later records do not replace those so far.
+    void seal() {
+        if (!batches.isEmpty()) {
+            batches.getLast().isOpen = false;
+        }
+    }
+
+    boolean isIdle() {
+        return batches.isEmpty();
+    }
+
+    /// Hands the next batch to the host; after each input.
+    void flush() {
+        if (isWanted && !isInFlight && !batches.isEmpty()) {
+            var batch = batches.getFirst();
+            batch.isOpen = false;
+            isInFlight = true;
+            append.accept(List.copyOf(batch.entries.values()), this::appended);
+        }
+    }
+
+    /// Fails everybody who waits, and forgets the records.
+    void abandon(ErrorCode error, long nowMs) {
+        var waiting = takeWaiting();
+        batches.clear();
+        waiting.forEach(completion -> completion.done(error, nowMs));
+    }
+
+    private Batch add(boolean isRepeated) {
+        var batch = new Batch(++lastNumber, isRepeated);
+        batches.add(batch);
+        retry();
+        return batch;
+    }
+
+    private void appended(ErrorCode error, long nowMs) {
+        isInFlight = false;
+        isFailing = error != ErrorCode.NONE && batches.getFirst().isRepeated;
+        isWanted = !isFailing;
+        var waiting = isFailing ? takeWaiting() : batches.removeFirst().waiting;
+        onWork.run();
+        waiting.forEach(completion -> completion.done(error, nowMs));
+    }
+
+    private List<Completion> takeWaiting() {
+        var waiting = new ArrayList<Completion>();
+        for (var batch : batches) {
+            waiting.addAll(batch.waiting);
+            batch.waiting.clear();
+        }
+        batches.removeIf(batch -> !batch.isRepeated);
+        return waiting;
+    }
+}
