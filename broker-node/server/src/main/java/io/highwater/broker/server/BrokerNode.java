@@ -132,6 +132,8 @@ public final class BrokerNode implements AutoCloseable {
         Shards shards = world.shards();
         this.quotaMetrics = new QuotaMetrics(registry);
         var metadata = new ClusterMetadata(config.interBrokerListener());
+        this.configs = new ConfigDescriptions(nodeId, config.written());
+        this.live = new LiveSettings(metadata, configs);
         Limits limits = settings.limits(registry);
         this.node = new Node(
                 shards,
@@ -142,14 +144,13 @@ public final class BrokerNode implements AutoCloseable {
                         world.background(),
                         metadata,
                         settings.groups(),
+                        settings.consumerGroups(metadata, live),
                         limits.budget(Limit.GROUPS),
                         world.random()),
                 new ClientQuotas(metadata, shards, settings.quotas(), quotaMetrics, limits),
                 new TopicMetrics(registry, topic -> metadata.partitionCount(topic) > 0),
                 config.get(Settings.FETCH_MAX_BYTES),
                 limits);
-        this.configs = new ConfigDescriptions(nodeId, config.written());
-        this.live = new LiveSettings(metadata, configs);
         this.logMetrics = new LogMetrics(registry);
         this.upkeep = new Upkeep(
                 nodeId,

@@ -157,7 +157,16 @@ class ArchitectureTest {
 
     @ArchTest
     static void roomsOfTheGroupCoordinatorImportDownwards(JavaClasses all) {
-        requireOrder(all, "io.highwater.broker.core.group", "state", "offset", "classic", "");
+        requireOrder(
+                all,
+                "io.highwater.broker.core.group",
+                "state",
+                "offset",
+                "membership",
+                "assignor",
+                "classic",
+                "consumer",
+                "");
     }
 
     /// @param rooms packages below `part` from the ground up: each imports only those before it. The empty name is

@@ -29,12 +29,10 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,18 +183,6 @@ class OwnControllerIT {
                         .errorMessage())
                 .isEqualTo("The request was sent to an endpoint of type CONTROLLER, but we wanted an endpoint of type"
                         + " BROKER");
-    }
-
-    @Test
-    void aConsumerOfTheNewProtocolIsToldWhyItGetsNothing() {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", cluster.bootstrapServers(), "group.id", "new", "group.protocol", "consumer");
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of("any"));
-
-            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(60)))
-                    .hasMessageContaining("group.protocol=classic");
-        }
     }
 
     private static void set(Admin by, ConfigResource resource, String key, String value) throws Exception {

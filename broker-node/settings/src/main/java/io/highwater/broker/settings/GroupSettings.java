@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Consumer groups, their committed offsets, and the groups of later protocols.
+/// What groups of all kinds share, groups of the classic protocol, and committed offsets.
 interface GroupSettings {
     Section GROUPS = Section.of(Scope.READ_ONLY, "Consumer groups");
 
@@ -40,6 +40,12 @@ interface GroupSettings {
     Setting<Integer> OFFSET_METADATA_MAX_BYTES = GROUPS.integer("offset.metadata.max.bytes", 4096)
             .atLeast(0)
             .is("Longest note that may come with a committed offset.");
+    Setting<List<String>> GROUP_PROTOCOLS = GROUPS.list(
+                    "group.coordinator.rebalance.protocols", "classic,consumer,streams")
+            .among("consumer", "classic", "share", "streams")
+            .is("Group protocols that are served. The classic one always is; share and streams are not part of"
+                    + " this version.");
+
     List<Setting<?>> GROUPS_UNSUPPORTED = List.of(
             GROUPS.integer("offsets.load.buffer.size", 5_242_880)
                     .atLeast(1)
@@ -65,10 +71,6 @@ interface GroupSettings {
                     .dynamic()
                     .withoutEffect("the coordinator runs on the shards")
                     .is("Memory that a group coordinator keeps for its writes."),
-            GROUPS.list("group.coordinator.rebalance.protocols", "classic,consumer,streams")
-                    .among("consumer", "classic", "share", "streams")
-                    .withoutEffect("the classic protocol is the only one in this version")
-                    .is("Group protocols that are served."),
             GROUPS.integer("group.coordinator.threads", 4)
                     .atLeast(1)
                     .withoutEffect("the coordinator runs on the shards")

@@ -2,76 +2,8 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// The groups of later protocols, in which the broker assigns partitions. Their limits are those that a broker of
-/// Apache Kafka has by default.
+/// Share groups and streams groups. Their limits are those that a broker of Apache Kafka has by default.
 interface LaterGroupSettings {
-    Section CONSUMER_GROUPS = Section.withoutEffect(
-            Scope.GROUP, "Groups of the consumer protocol", "the consumer group protocol is not part of this version");
-
-    List<Setting<?>> CONSUMER_GROUPS_UNSUPPORTED = List.of(
-            CONSUMER_GROUPS
-                    .integer("consumer.session.timeout.ms", 45_000)
-                    .between(45_000, 60_000)
-                    .broker("group.consumer.session.timeout.ms")
-                    .is("Silence after which a consumer is out."),
-            CONSUMER_GROUPS
-                    .integer("consumer.heartbeat.interval.ms", 5000)
-                    .between(5_000, 15_000)
-                    .broker("group.consumer.heartbeat.interval.ms")
-                    .is("How often a consumer reports."),
-            CONSUMER_GROUPS
-                    .integer("consumer.assignment.interval.ms", 1000)
-                    .between(0, 15_000)
-                    .dynamicBroker("group.consumer.assignment.interval.ms")
-                    .is("Shortest time between two assignments of a consumer group."));
-
-    Section CONSUMER_PROTOCOL = Section.withoutEffect(
-            Scope.READ_ONLY, "The consumer protocol", "the consumer group protocol is not part of this version");
-
-    List<Setting<?>> CONSUMER_PROTOCOL_UNSUPPORTED = List.of(
-            CONSUMER_PROTOCOL
-                    .bool("group.consumer.assignor.offload.enable", true)
-                    .dynamic()
-                    .is("Whether assignments are computed aside."),
-            CONSUMER_PROTOCOL
-                    .list("group.consumer.assignors", "uniform,range")
-                    .is("Assignors of the broker, the default first."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.max.assignment.interval.ms", 15_000)
-                    .atLeast(0)
-                    .is("Longest assignment interval that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.max.heartbeat.interval.ms", 15_000)
-                    .atLeast(1)
-                    .is("Longest heartbeat interval that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.max.session.timeout.ms", 60_000)
-                    .atLeast(1)
-                    .is("Longest session timeout that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.max.size", Integer.MAX_VALUE)
-                    .atLeast(1)
-                    .is("Members that one group may have."),
-            CONSUMER_PROTOCOL
-                    .text("group.consumer.migration.policy", "bidirectional")
-                    .is("Whether groups of the classic protocol change to this one, and back."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.min.assignment.interval.ms", 0)
-                    .atLeast(0)
-                    .is("Shortest assignment interval that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.min.heartbeat.interval.ms", 5000)
-                    .atLeast(1)
-                    .is("Shortest heartbeat interval that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.min.session.timeout.ms", 45_000)
-                    .atLeast(1)
-                    .is("Shortest session timeout that a group may set."),
-            CONSUMER_PROTOCOL
-                    .integer("group.consumer.regex.refresh.interval.ms", 600_000)
-                    .atLeast(10_000)
-                    .is("How often subscriptions by pattern look for new topics."));
-
     Section SHARE_GROUPS =
             Section.withoutEffect(Scope.GROUP, "Share groups", "share groups are not part of this version");
 

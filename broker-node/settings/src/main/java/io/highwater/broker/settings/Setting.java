@@ -123,6 +123,17 @@ public record Setting<T>(
         return name.startsWith("internal.");
     }
 
+    /// The broker's setting that gives this one's default to all topics or groups, in the same unit.
+    ///
+    /// @throws java.util.NoSuchElementException when there is none
+    public Setting<T> ofBroker() {
+        return under(synonyms.getFirst().key(), synonyms.getFirst().scope());
+    }
+
+    Setting<T> limitedTo(Limit newLimit) {
+        return new Setting<>(name, type, defaultText, newLimit, scope, synonyms, sentence, effect, because);
+    }
+
     Setting<T> under(String key, Scope newScope) {
         return new Setting<>(key, type, defaultText, limit, newScope, synonyms, sentence, effect, because);
     }

@@ -16,6 +16,7 @@ public final class Settings
                 ReplicationSettings,
                 ProducerSettings,
                 GroupSettings,
+                ConsumerGroupSettings,
                 LaterGroupSettings,
                 MetricsSettings,
                 TieredStorageSettings,

@@ -82,9 +82,11 @@ final class Misfortunes {
         return true;
     }
 
+    /// A coordinator that has loaded may append at once, and that can read, too.
     private static boolean isLoading() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(LogReplay.class.getName())));
+                .walk(frames -> frames.takeWhile(frame -> !frame.getMethodName().equals("appendInternal"))
+                        .anyMatch(frame -> frame.getClassName().equals(LogReplay.class.getName())));
     }
 
     private void strike(SimulatedNode node) {

@@ -12,6 +12,7 @@ final class RecordWorkload implements Workload {
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
     private final List<TopicPartition> partitions;
+    private final boolean hasConsumerGroup;
     private final SplittableRandom random;
     private final List<Producer> producers = new ArrayList<>();
 
@@ -19,7 +20,9 @@ final class RecordWorkload implements Workload {
             Simulation simulation,
             List<SimulatedNode> nodes,
             List<TopicPartition> partitions,
+            boolean hasConsumerGroup,
             SplittableRandom random) {
+        this.hasConsumerGroup = hasConsumerGroup;
         this.simulation = simulation;
         this.nodes = nodes;
         this.partitions = partitions;
@@ -39,12 +42,29 @@ final class RecordWorkload implements Workload {
             simulation.begin(new Reader("r" + partition.partition(), partition, simulation, random.split())::run);
         }
         int members = random.nextInt(1, 4);
+        if (hasConsumerGroup) {
+            beginConsumerGroup(members + 1);
+        } else {
+            beginClassicGroup(members);
+        }
+        simulation.begin(new Inspector(simulation, nodes, partitions.getFirst().topic(), random.split())::run);
+    }
+
+    private void beginClassicGroup(int members) {
         for (int member = 0; member < members; member++) {
             var consumer = new GroupMember(GROUP, "m" + member, partitions, simulation, random.split());
             simulation.begin(consumer::run);
             simulation.begin(consumer::beat);
         }
-        simulation.begin(new Inspector(simulation, nodes, partitions.getFirst().topic(), random.split())::run);
+    }
+
+    private void beginConsumerGroup(int members) {
+        var grants = new Grants(simulation);
+        for (int member = 0; member < members; member++) {
+            var consumer = new ConsumerGroupMember(GROUP, "m" + member, partitions, grants, simulation, random.split());
+            simulation.begin(consumer::run);
+            simulation.begin(consumer::beat);
+        }
     }
 
     @Override

@@ -56,6 +56,9 @@ record Settings(
         properties.put("log.index.interval.bytes", Integer.toString(random.nextInt(1, 2_000)));
         properties.put("log.cleaner.threads", "0");
         properties.put("group.min.session.timeout.ms", "100");
+        properties.put("group.consumer.session.timeout.ms", "1500");
+        properties.put("group.consumer.heartbeat.interval.ms", "300");
+        properties.put("group.consumer.assignment.interval.ms", "100");
         properties.put("highwater.http.port", "-1");
         properties.put("auto.create.topics.enable", "false");
         int partitions = random.nextInt(1, 4);

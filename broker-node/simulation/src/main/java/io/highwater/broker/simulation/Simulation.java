@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
 /// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
-/// Clients use transactions in the histories with an odd seed.
+/// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
 ///
 /// Thread-safety: none; a simulation is one thread.
 public final class Simulation {
@@ -115,7 +115,7 @@ public final class Simulation {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));
         }
         this.workload = seed % 2 == 0
-                ? new RecordWorkload(this, nodes, partitions(), random.split())
+                ? new RecordWorkload(this, nodes, partitions(), seed % 8 == 0, random.split())
                 : new TransactionWorkload(this, partitions(), random.split());
         this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
     }

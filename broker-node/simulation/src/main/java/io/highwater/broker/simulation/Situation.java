@@ -12,6 +12,8 @@ public enum Situation {
     GROUP_LOG_UNREADABLE,
     /// A read failed while a transaction coordinator loaded.
     TRANSACTION_LOG_UNREADABLE,
+    /// A partition of a consumer group went from one member to another.
+    PARTITION_HANDED_OVER,
     /// The authorizer has refused a write.
     WRITE_DENIED,
     /// The authorizer has refused a read.

@@ -113,6 +113,12 @@ class MutationTest {
                         "partition.shard().schedule(Integer.MAX_VALUE,",
                         62),
                 new Mutation(
+                        "KIP-848: a partition is given out before its owner has let go",
+                        CORE + "group/membership/Roster.java",
+                        "return !holders.containsKey(unit);",
+                        "return true;",
+                        0),
+                new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",
                         ".map(Acl::allows)",

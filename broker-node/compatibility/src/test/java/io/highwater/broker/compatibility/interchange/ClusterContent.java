@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -17,6 +16,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -28,13 +28,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /// settings of all brokers, and quotas.
 final class ClusterContent {
     private static final int RECORDS = 200;
+    private static final int PARTITIONS = 3;
+
+    /// One group of each protocol, named after it.
+    private static final List<String> GROUPS = List.of("classic", "consumer");
+
     private static final ConfigResource BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final ClientQuotaEntity CLIENT = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "app"));
 
     private final String address;
     private final List<String> written = new ArrayList<>();
     private final List<String> topics = new ArrayList<>();
-    private final Set<String> groups = new TreeSet<>(Set.of("readers"));
 
     ClusterContent(String address) {
         this.address = address;
@@ -43,8 +47,8 @@ final class ClusterContent {
     /// Adds a topic and some records to all topics; the groups read them to the end.
     void add(String topic, int replicas) throws ExecutionException, InterruptedException {
         try (var admin = admin()) {
-            admin.createTopics(List.of(
-                            new NewTopic(topic, 3, (short) replicas).configs(Map.of("retention.ms", retention(topic)))))
+            admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) replicas)
+                            .configs(Map.of("retention.ms", retention(topic)))))
                     .all()
                     .get();
             admin.incrementalAlterConfigs(Map.of(
@@ -63,9 +67,8 @@ final class ClusterContent {
         int before = written.size();
         write();
         transact("committed by " + topic);
-        for (String group : groups) {
-            assertThat(read(group, "classic"))
-                    .containsExactlyInAnyOrderElementsOf(written.subList(before, written.size()));
+        for (String group : GROUPS) {
+            assertThat(read(group, group)).containsExactlyInAnyOrderElementsOf(written.subList(before, written.size()));
         }
     }
 
@@ -92,12 +95,6 @@ final class ClusterContent {
         }
     }
 
-    /// Adds what only Apache Kafka takes: a group of the newer protocol.
-    void addWithLaterProtocols() {
-        groups.add("later readers");
-        assertThat(read("later readers", "consumer")).containsExactlyInAnyOrderElementsOf(written);
-    }
-
     private static String retention(String topic) {
         return Integer.toString(100_000_000 + topic.length());
     }
@@ -122,16 +119,20 @@ final class ClusterContent {
 
     /// What a group has not read yet; it commits its offsets.
     private List<String> read(String group, String protocol) {
-        Map<String, Object> settings = Map.ofEntries(
+        var settings = new HashMap<String, Object>(Map.ofEntries(
                 Map.entry("bootstrap.servers", address),
                 Map.entry("group.id", group),
                 Map.entry("group.protocol", protocol),
                 Map.entry("auto.offset.reset", "earliest"),
-                Map.entry("isolation.level", "read_committed"));
+                Map.entry("isolation.level", "read_committed")));
+        if (protocol.equals("consumer")) {
+            // It stays in its group, so the next program has to load a member with its assignment.
+            settings.put("group.instance.id", "reader");
+        }
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(topics);
             var values = new ArrayList<String>();
-            while (consumer.assignment().isEmpty() || !isAtTheEnd(consumer)) {
+            while (consumer.assignment().size() < PARTITIONS * topics.size() || !isAtTheEnd(consumer)) {
                 consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
             }
             consumer.commitSync();
@@ -152,6 +153,12 @@ final class ClusterContent {
                 assertThat(value(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic), "retention.ms"))
                         .isEqualTo(retention(topic));
             }
+            assertThat(admin.describeConsumerGroups(List.of("consumer"))
+                            .all()
+                            .get()
+                            .get("consumer")
+                            .type())
+                    .isEqualTo(GroupType.CONSUMER);
             assertThat(value(admin, BROKERS, "log.cleaner.backoff.ms")).isEqualTo(retention(topics.getLast()));
             assertThat(admin.describeClientQuotas(ClientQuotaFilter.all())
                             .entities()
@@ -160,8 +167,8 @@ final class ClusterContent {
                             CLIENT,
                             Map.of("consumer_byte_rate", 1e9 + topics.getLast().length())));
         }
-        for (String group : groups) {
-            assertThat(read(group, "classic")).as(group).isEmpty();
+        for (String group : GROUPS) {
+            assertThat(read(group, group)).as(group).isEmpty();
         }
         assertThat(read("reader of " + written.size(), "classic")).containsExactlyInAnyOrderElementsOf(written);
     }

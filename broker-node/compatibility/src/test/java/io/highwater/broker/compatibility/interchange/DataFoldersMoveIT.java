@@ -41,7 +41,6 @@ class DataFoldersMoveIT {
             var content = new ClusterContent(cluster.bootstrapServers());
             cluster.runApacheKafka();
             content.add("theirs", NODES);
-            content.addWithLaterProtocols();
 
             cluster.runThisBroker();
             content.assertWhole();
@@ -59,6 +58,8 @@ class DataFoldersMoveIT {
                 .withProperty("offsets.topic.num.partitions", "1")
                 .withProperty("transaction.state.log.num.partitions", "1")
                 .withProperty("group.initial.rebalance.delay.ms", "0")
+                .withProperty("group.consumer.min.heartbeat.interval.ms", "200")
+                .withProperty("group.consumer.heartbeat.interval.ms", "200")
                 // Nodes that stop together have no controller to leave: the next program waits for their sessions to
                 // end.
                 .withProperty("controlled.shutdown.enable", "false")

@@ -13,7 +13,6 @@ final class Differences {
     /// Users, tokens, groups of later protocols.
     private static final List<String> NOT_SPOKEN = List.of(
             "UnregisterController",
-            "ConsumerGroupDescribe",
             "ShareGroupHeartbeat",
             "ShareGroupDescribe",
             "ShareFetch",
@@ -51,7 +50,7 @@ final class Differences {
                     "$1 <why>",
                     "they name the levels that each program can run"),
             new Difference(
-                    "^> Feature: (?:group|kraft|share|streams)\\.version .*",
+                    "^> Feature: (?:kraft|share|streams)\\.version .*",
                     "",
                     "these protocols are not part of this version, or are not agreed on"),
             new Difference(

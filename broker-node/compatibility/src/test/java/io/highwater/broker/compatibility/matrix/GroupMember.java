@@ -31,13 +31,15 @@ final class GroupMember implements ConsumerRebalanceListener {
     }
 
     /// Returns when the member has its partitions.
-    static GroupMember join(Side side, String group, String topic) throws InterruptedException {
+    static GroupMember join(Side side, String group, String topic, String protocol) throws InterruptedException {
         var consumer = new KafkaConsumer<>(
                 Map.of(
                         ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
                         side.bootstrapServers(),
                         ConsumerConfig.GROUP_ID_CONFIG,
                         group,
+                        ConsumerConfig.GROUP_PROTOCOL_CONFIG,
+                        protocol,
                         ConsumerConfig.CLIENT_ID_CONFIG,
                         "member",
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,

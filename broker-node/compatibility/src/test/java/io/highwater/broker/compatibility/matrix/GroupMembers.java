@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Members of groups that live while tools look at them: `join GROUP TOPIC`, which ends when the member has its
-/// partitions, and `leave GROUP`.
+/// Members of groups that live while tools look at them: `join GROUP TOPIC [PROTOCOL]`, which ends when the member has
+/// its partitions, and `leave GROUP`.
 final class GroupMembers implements AutoCloseable {
     private final Side side;
     private final Map<String, GroupMember> members = new HashMap<>();
@@ -18,7 +18,11 @@ final class GroupMembers implements AutoCloseable {
     Outcome act(String verb, List<String> arguments) throws InterruptedException {
         String group = arguments.getFirst();
         switch (verb) {
-            case "join" -> members.put(group, GroupMember.join(side, group, arguments.get(1)));
+            case "join" ->
+                members.put(
+                        group,
+                        GroupMember.join(
+                                side, group, arguments.get(1), arguments.size() > 2 ? arguments.get(2) : "classic"));
             case "leave" -> leave(group);
             default -> throw new IllegalArgumentException("neither a tool nor a step: " + verb);
         }

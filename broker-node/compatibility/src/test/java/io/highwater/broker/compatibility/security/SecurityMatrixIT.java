@@ -110,10 +110,7 @@ class SecurityMatrixIT {
             Set<String> asked = new RightsTable(node, admin).play(transcript);
             transcript.isThatOfApacheKafka("rights");
             if (!Transcript.IS_RECORDING) {
-                // The heartbeat of the new consumer protocol is refused before any right counts.
-                assertThat(served(node.open()))
-                        .filteredOn(api -> !api.equals("consumer-group-heartbeat"))
-                        .isSubsetOf(asked);
+                assertThat(served(node.open())).isSubsetOf(asked);
                 assertThat(served(node.controller())).isSubsetOf(asked);
             }
         }

@@ -26,9 +26,12 @@ final class ConfigDecisions {
     private static final byte SUBTRACT = 3;
 
     private final Set<Integer> controllers;
+    private final Map<String, String> node;
 
     /// @param controllers ids of the voters of the quorum
-    ConfigDecisions(Set<Integer> controllers) {
+    /// @param node        what the controller's configuration sets
+    ConfigDecisions(Set<Integer> controllers, Map<String, String> node) {
+        this.node = node;
         this.controllers = controllers;
     }
 
@@ -199,7 +202,7 @@ final class ConfigDecisions {
                 .or(change::refusal)
                 .or(() -> Configurations.checkAgreed(resource, change.values()))
                 .or(() -> Configurations.checkCordoned(image, resource, change.values()))
-                .or(() -> Configurations.checkValues(resource.type(), image.config(resource), change.values()));
+                .or(() -> Configurations.checkValues(resource.type(), image.config(resource), change.values(), node));
         if (refusal.isEmpty()) {
             records.addAll(Configurations.records(image, resource, change.values()));
         }

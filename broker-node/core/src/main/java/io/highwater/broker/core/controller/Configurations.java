@@ -2,6 +2,7 @@ package io.highwater.broker.core.controller;
 
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.metadata.ConfigRecord;
+import io.highwater.broker.settings.Bounded;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.SettingTable;
 import io.highwater.broker.settings.Settings;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Rules for changing the configuration of topics, brokers, groups and subscriptions to client metrics. The error codes
@@ -93,8 +95,12 @@ final class Configurations {
     /// Checks new values, null meaning back to the default.
     ///
     /// @param current what is set now: some values must fit together
+    /// @param node    what the controller's configuration sets: it has the defaults and ranges for groups
     static Optional<Refusal> checkValues(
-            ConfigResource.Type type, Map<String, String> current, Map<String, @Nullable String> values) {
+            ConfigResource.Type type,
+            Map<String, String> current,
+            Map<String, @Nullable String> values,
+            Map<String, String> node) {
         var table = table(type);
         for (var value : values.entrySet()) {
             if (value.getValue() == null) {
@@ -104,12 +110,29 @@ final class Configurations {
             var setting = table.flatMap(settings -> settings.find(value.getKey()));
             var refusal = setting.isEmpty()
                     ? checkUnknown(type, value.getKey(), Objects.requireNonNull(value.getValue()))
-                    : checkValue(type, setting.get(), Objects.requireNonNull(value.getValue()));
+                    : checkValue(type, bounded(setting.get(), node), Objects.requireNonNull(value.getValue()));
             if (refusal.isPresent()) {
                 return refusal;
             }
         }
-        return checkTogether(type, after(current, values));
+        return checkTogether(
+                type,
+                after(type == ConfigResource.Type.GROUP ? defaultsOfGroups(node) : Map.of(), after(current, values)));
+    }
+
+    private static Setting<?> bounded(Setting<?> setting, Map<String, String> node) {
+        return Settings.BOUNDED_BY_BROKER.stream()
+                .filter(bounded -> bounded.setting().equals(setting))
+                .<Setting<?>>map(bounded -> bounded.at(node))
+                .findFirst()
+                .orElse(setting);
+    }
+
+    private static Map<String, String> defaultsOfGroups(Map<String, String> node) {
+        return Settings.BOUNDED_BY_BROKER.stream()
+                .map(Bounded::setting)
+                .collect(Collectors.toMap(
+                        Setting::name, setting -> setting.ofBroker().in(node).toString()));
     }
 
     /// Some settings belong to one broker, and some must be the same for all: the controller and every leader count
@@ -221,7 +244,8 @@ final class Configurations {
 
     // ---- values that must fit together
 
-    private static Map<String, String> after(Map<String, String> current, Map<String, @Nullable String> values) {
+    private static Map<String, String> after(
+            Map<String, String> current, Map<String, ? extends @Nullable String> values) {
         var after = new HashMap<>(current);
         values.forEach((name, value) -> {
             if (value == null) {

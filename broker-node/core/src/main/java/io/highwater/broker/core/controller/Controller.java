@@ -78,6 +78,7 @@ public final class Controller {
 
     private final BrokerDecisions brokers;
     private final Sessions sessions;
+    private final Map<String, String> nodeConfig;
     private final Leaderships leaderships;
     private final List<MetadataRecord> firstUsers;
     private final BalanceSchedule balance;
@@ -92,6 +93,7 @@ public final class Controller {
     public Controller(ControllerSettings settings, List<MetadataRecord> firstUsers, RandomGenerator random) {
         this.firstUsers = List.copyOf(firstUsers);
         this.topics = new TopicDecisions(settings, random);
+        this.nodeConfig = settings.staticBrokerConfig();
         this.leaderships = new Leaderships(settings.staticBrokerConfig());
         this.elections = new LeaderElections(leaderships);
         this.reassignments = new Reassignments(leaderships);
@@ -208,7 +210,7 @@ public final class Controller {
     /// @param voters ids of the voters of the quorum
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, Set<Integer> voters, IncrementalAlterConfigsRequest request) {
-        return withElections(image, new ConfigDecisions(voters).alter(image, request));
+        return withElections(image, new ConfigDecisions(voters, nodeConfig).alter(image, request));
     }
 
     /// AlterConfigs: replaces everything that is set for a resource.
@@ -219,7 +221,7 @@ public final class Controller {
     /// As above; also for nodes that are only controllers.
     public ControllerResult<AlterConfigsResponse> alterConfigs(
             MetadataImage image, Set<Integer> voters, AlterConfigsRequest request) {
-        return withElections(image, new ConfigDecisions(voters).replace(image, request));
+        return withElections(image, new ConfigDecisions(voters, nodeConfig).replace(image, request));
     }
 
     /// Which replicas are eligible to lead depends on `min.insync.replicas` and `unclean.leader.election.enable`: what
@@ -274,7 +276,7 @@ public final class Controller {
 
     private static <R> ControllerResult<R> withFeatures(MetadataImage image, ControllerResult<R> registered) {
         var records = new ArrayList<>(registered.records());
-        records.addAll(Features.missing(image.apply(records)));
+        records.addAll(Features.missing(image, image.apply(records)));
         return new ControllerResult<>(records, registered.response());
     }
 

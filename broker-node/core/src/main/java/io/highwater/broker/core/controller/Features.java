@@ -2,6 +2,7 @@ package io.highwater.broker.core.controller;
 
 import io.highwater.broker.core.controller.BrokerImage.SupportedLevels;
 import io.highwater.broker.protocol.metadata.FeatureLevelRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,6 +21,9 @@ public final class Features {
     /// The protocol of transactions that clients may use (KIP-890).
     public static final String TRANSACTIONS = "transaction.version";
 
+    /// Whether consumers may use the protocol in which the broker assigns partitions (KIP-848).
+    public static final String GROUPS = "group.version";
+
     /// From this level on, the metadata has eligible replicas: Apache Kafka 4.0-IV1.
     static final short WITH_ELIGIBLE_REPLICAS = 23;
 
@@ -36,6 +40,8 @@ public final class Features {
             METADATA,
             new SupportedLevels(LOWEST, Controller.METADATA_VERSION),
             ELIGIBLE_LEADER_REPLICAS,
+            new SupportedLevels((short) 0, (short) 1),
+            GROUPS,
             new SupportedLevels((short) 0, (short) 1),
             TRANSACTIONS,
             new SupportedLevels((short) 0, (short) 2)));
@@ -63,7 +69,16 @@ public final class Features {
 
     /// Whether every broker can coordinate transactions and write their markers. Version 0.1 cannot.
     public static boolean hasTransactions(MetadataImage image) {
-        return FeatureDecisions.supported(image).containsKey(TRANSACTIONS);
+        return allKnow(image, TRANSACTIONS);
+    }
+
+    /// Whether consumer groups are switched on, and every broker can load them.
+    public static boolean hasConsumerGroups(MetadataImage image) {
+        return image.features().containsKey(GROUPS) && allKnow(image, GROUPS);
+    }
+
+    private static boolean allKnow(MetadataImage image, String feature) {
+        return FeatureDecisions.supported(image).containsKey(feature);
     }
 
     /// What a new cluster agrees on.
@@ -83,12 +98,23 @@ public final class Features {
                 || image.features().equals(OF_VERSION_0_1);
     }
 
-    /// Says what a cluster of version 0.1 does, as soon as no broker of that version is left: Apache Kafka would
-    /// otherwise not elect eligible replicas when it goes on with the data. Also switches transactions on.
-    static List<MetadataRecord> missing(MetadataImage image) {
-        return hasTransactions(image) && image.features().equals(OF_VERSION_0_1)
-                ? List.of(record(ELIGIBLE_LEADER_REPLICAS, (short) 1), record(TRANSACTIONS, (short) 2))
-                : List.of();
+    /// What a registration switches on, because it has replaced the last broker of an older version.
+    ///
+    /// A cluster of version 0.1 says that its replicas stay eligible: Apache Kafka would otherwise not elect them
+    /// when it goes on with the data. Consumer groups are switched on only once, so an administrator can switch
+    /// them off.
+    static List<MetadataRecord> missing(MetadataImage before, MetadataImage after) {
+        var records = new ArrayList<MetadataRecord>();
+        if (hasTransactions(after) && after.features().equals(OF_VERSION_0_1)) {
+            records.addAll(List.of(record(ELIGIBLE_LEADER_REPLICAS, (short) 1), record(TRANSACTIONS, (short) 2)));
+        }
+        if (!before.brokers().isEmpty()
+                && !allKnow(before, GROUPS)
+                && allKnow(after, GROUPS)
+                && !after.features().containsKey(GROUPS)) {
+            records.add(record(GROUPS, (short) 1));
+        }
+        return records;
     }
 
     /// What stands in the way of going on with a cluster, as a sentence that says what to do.

@@ -94,7 +94,7 @@ final class NewTopic {
                         ErrorCode.INVALID_REQUEST, "%s is set more than once for one topic.".formatted(config.name()));
             }
         }
-        return Configurations.checkValues(ConfigResource.Type.TOPIC, Map.of(), values);
+        return Configurations.checkValues(ConfigResource.Type.TOPIC, Map.of(), values, Map.of());
     }
 
     private Optional<Refusal> refuseCounts(ReplicaPlacement placement) {

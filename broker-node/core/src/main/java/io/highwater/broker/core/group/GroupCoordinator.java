@@ -2,16 +2,22 @@ package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.group.classic.ClassicGroup;
 import io.highwater.broker.core.group.classic.ClassicProtocol;
+import io.highwater.broker.core.group.consumer.ConsumerGroup;
+import io.highwater.broker.core.group.consumer.ConsumerProtocol;
+import io.highwater.broker.core.group.consumer.ConsumerSettings;
 import io.highwater.broker.core.group.offset.OffsetCommits;
 import io.highwater.broker.core.group.offset.OffsetReads;
 import io.highwater.broker.core.group.offset.OffsetRecords;
 import io.highwater.broker.core.group.offset.OffsetRemovals;
 import io.highwater.broker.core.group.state.Groups;
+import io.highwater.broker.core.group.state.Topics;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
+import io.highwater.broker.protocol.message.ConsumerGroupDescribeResponse;
+import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
 import io.highwater.broker.protocol.message.DescribeGroupsResponse.DescribedGroup;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
@@ -25,6 +31,8 @@ import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchRespo
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -46,6 +54,7 @@ public final class GroupCoordinator {
     private final Outbox outbox = new Outbox();
     private final Timers timers = outbox.timers();
     private final ClassicProtocol classic;
+    private final ConsumerProtocol consumer;
     private final OffsetCommits commits;
     private final OffsetRemovals removals;
 
@@ -54,12 +63,24 @@ public final class GroupCoordinator {
         this(settings, Budget.unlimited(), random);
     }
 
-    /// @param memory for groups, members and offsets; what does not fit gets `COORDINATOR_NOT_AVAILABLE`
-    /// @param random source of the random part of member ids
+    /// Without topics, so that consumer groups get no partitions.
     public GroupCoordinator(GroupSettings settings, Budget memory, RandomGenerator random) {
+        this(settings, _ -> ConsumerSettings.DEFAULTS, Topics.NONE, memory, random);
+    }
+
+    /// @param consumerSettings those that count for a consumer group now, by its id
+    /// @param memory           for groups, members and offsets; what does not fit gets `COORDINATOR_NOT_AVAILABLE`
+    /// @param random           source of the random part of member ids
+    public GroupCoordinator(
+            GroupSettings settings,
+            Function<String, ConsumerSettings> consumerSettings,
+            Topics topics,
+            Budget memory,
+            RandomGenerator random) {
         this.settings = settings;
         this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
         this.classic = new ClassicProtocol(settings, random, groups, outbox);
+        this.consumer = new ConsumerProtocol(consumerSettings, topics, random, groups, outbox, classic);
         this.commits = new OffsetCommits(settings, groups, outbox);
         this.removals = new OffsetRemovals(settings, groups, outbox);
     }
@@ -68,25 +89,45 @@ public final class GroupCoordinator {
 
     /// JoinGroup: answered at once when refused or nothing changes, else when the joining phase ends.
     public List<GroupEffect> onJoinGroup(JoinGroupRequest request, RequestContext context, long nowMs) {
-        classic.onJoinGroup(request, context, nowMs);
+        consumerGroup(request.groupId())
+                .ifPresentOrElse(
+                        group -> consumer.classicRequests().onJoinGroup(group, request, context, nowMs),
+                        () -> classic.onJoinGroup(request, context, nowMs));
         return effects();
     }
 
     /// SyncGroup: answered when the leader's assignment has been written.
     public List<GroupEffect> onSyncGroup(SyncGroupRequest request, RequestContext context, long nowMs) {
-        classic.onSyncGroup(request, context);
+        consumerGroup(request.groupId())
+                .ifPresentOrElse(
+                        group -> consumer.classicRequests().onSyncGroup(group, request, context, nowMs),
+                        () -> classic.onSyncGroup(request, context));
         return effects();
     }
 
     /// Heartbeat: answered at once.
     public List<GroupEffect> onHeartbeat(HeartbeatRequest request, RequestContext context, long nowMs) {
-        classic.onHeartbeat(request, context, nowMs);
+        consumerGroup(request.groupId())
+                .ifPresentOrElse(
+                        group -> consumer.classicRequests().onHeartbeat(group, request, context, nowMs),
+                        () -> classic.onHeartbeat(request, context, nowMs));
         return effects();
     }
 
     /// LeaveGroup: answered at once, or after the last member's leaving has been written.
     public List<GroupEffect> onLeaveGroup(LeaveGroupRequest request, RequestContext context, long nowMs) {
-        classic.onLeaveGroup(request, context, nowMs);
+        consumerGroup(request.groupId())
+                .ifPresentOrElse(
+                        group -> consumer.classicRequests().onLeaveGroup(group, request, context, nowMs),
+                        () -> classic.onLeaveGroup(request, context, nowMs));
+        return effects();
+    }
+
+    /// ConsumerGroupHeartbeat: answered when the member's records have been written, mostly at once. The host has
+    /// checked that a regular expression is one, and asks [#regexToResolve] afterwards.
+    public List<GroupEffect> onConsumerGroupHeartbeat(
+            ConsumerGroupHeartbeatRequest request, RequestContext context, long nowMs) {
+        consumer.onHeartbeat(request, context, nowMs);
         return effects();
     }
 
@@ -141,12 +182,32 @@ public final class GroupCoordinator {
         return name -> wanted.isEmpty() || wanted.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /// One group with its members.
+    /// One classic group with its members.
     public DescribedGroup describeGroup(String groupId, short version) {
         return classic.describe(groupId, version);
     }
 
+    /// One consumer group with its members.
+    public ConsumerGroupDescribeResponse.DescribedGroup describeConsumerGroup(String groupId) {
+        return consumer.describe(groupId);
+    }
+
+    /// The regular expression of a member, if the host should find its topics and call [#onRegexResolved]. That can
+    /// take long, and depends on the member's ACLs.
+    public Optional<String> regexToResolve(String groupId, String memberId, long nowMs) {
+        return consumerGroup(groupId).flatMap(group -> consumer.regexToResolve(group, memberId, nowMs));
+    }
+
     // ---- the host's events
+
+    /// The host has found the topics of a regular expression.
+    ///
+    /// @param version [Topics#version] before it began to look
+    public List<GroupEffect> onRegexResolved(
+            String groupId, String regex, List<String> topics, long version, long nowMs) {
+        consumerGroup(groupId).ifPresent(group -> consumer.onRegexResolved(group, regex, topics, version, nowMs));
+        return effects();
+    }
 
     /// A timer fired. Stale and early firings are ignored.
     public List<GroupEffect> onTimer(GroupTimer timer, long nowMs) {
@@ -159,8 +220,12 @@ public final class GroupCoordinator {
     private void due(GroupTimer timer, long nowMs) {
         switch (timer) {
             case GroupTimer.SessionTimeout(String groupId, String memberId) ->
-                groups.find(groupId, ClassicGroup.class)
-                        .ifPresent(group -> classic.onSessionTimeout(group, memberId, nowMs));
+                consumerGroup(groupId)
+                        .ifPresentOrElse(
+                                group -> consumer.onTimeout(group, memberId, nowMs),
+                                () -> groups.find(groupId, ClassicGroup.class)
+                                        .ifPresent(group -> classic.onSessionTimeout(group, memberId, nowMs)));
+
             case GroupTimer.JoinDeadline(String groupId) ->
                 groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onJoinDeadline(group, nowMs));
             case GroupTimer.SyncDeadline(String groupId) ->
@@ -208,7 +273,7 @@ public final class GroupCoordinator {
         switch (record.key()) {
             case OffsetCommitKey key -> OffsetRecords.replay(groups, key, record.value(), record.owner(), producerId);
             case GroupMetadataKey key -> classic.replay(key, record.value(), record.owner());
-            default -> {} // Records of other kinds of groups are not ours to fold.
+            default -> consumer.replay(record.key(), record.value(), record.owner());
         }
         groups.settle();
     }
@@ -218,6 +283,7 @@ public final class GroupCoordinator {
     public List<GroupEffect> onLoaded(long nowMs) {
         for (var group : groups.all()) {
             group.as(ClassicGroup.class).ifPresent(members -> classic.onLoaded(members, nowMs));
+            group.as(ConsumerGroup.class).ifPresent(members -> consumer.onLoaded(members, nowMs));
         }
         timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
         return effects();
@@ -236,6 +302,10 @@ public final class GroupCoordinator {
         return effects().stream()
                 .filter(effect -> effect instanceof GroupEffect.Reply || effect instanceof GroupEffect.CancelTimer)
                 .toList();
+    }
+
+    private Optional<ConsumerGroup> consumerGroup(String groupId) {
+        return groups.find(groupId, ConsumerGroup.class);
     }
 
     private List<GroupEffect> effects() {

@@ -2,6 +2,14 @@ package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.group.state.Entry;
 import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupMemberMetadataKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupMetadataKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupPartitionMetadataKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupRegularExpressionKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupTargetAssignmentMemberKey;
+import io.highwater.broker.protocol.coordinator.ConsumerGroupTargetAssignmentMetadataKey;
+import io.highwater.broker.protocol.coordinator.CoordinatorRecords;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.GroupMetadataValue;
 import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
@@ -10,6 +18,7 @@ import io.highwater.broker.protocol.wire.MessageReader;
 import io.highwater.broker.protocol.wire.MessageWriter;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Bytes of the coordinator's records, as Apache Kafka writes them and its tools read them:
@@ -30,6 +39,17 @@ public final class GroupRecordCodec {
     /// The only version that can carry an expiry of its own.
     private static final short EXPIRING_OFFSET_COMMIT_VERSION = 1;
 
+    private static final Set<Short> KNOWN = Set.of(
+            OffsetCommitKey.API_KEY,
+            GroupMetadataKey.API_KEY,
+            ConsumerGroupMetadataKey.API_KEY,
+            ConsumerGroupPartitionMetadataKey.API_KEY,
+            ConsumerGroupMemberMetadataKey.API_KEY,
+            ConsumerGroupTargetAssignmentMetadataKey.API_KEY,
+            ConsumerGroupTargetAssignmentMemberKey.API_KEY,
+            ConsumerGroupCurrentMemberAssignmentKey.API_KEY,
+            ConsumerGroupRegularExpressionKey.API_KEY);
+
     private GroupRecordCodec() {}
 
     /// The record's key.
@@ -43,37 +63,22 @@ public final class GroupRecordCodec {
         return value == null ? null : MessageWriter.prefixed(record.valueVersion(), value, record.valueVersion());
     }
 
-    /// Reads a record; nothing when it is of a kind that the classic protocol does not know, such as the records of
-    /// consumer groups of the newer protocol.
+    /// Reads a record; nothing when it is of a kind that is not served here: those of share groups and streams groups.
     ///
     /// @throws io.highwater.broker.protocol.wire.MalformedMessageException when the bytes are damaged
     public static Optional<GroupRecord> read(ByteBuf key, @Nullable ByteBuf value) {
-        var kind = key.readShort();
-        var reader = new MessageReader(key);
-        return switch (kind) {
-            case OLD_OFFSET_COMMIT, OffsetCommitKey.API_KEY ->
-                Optional.of(offset(OffsetCommitKey.read(reader, KEY_VERSION), value));
-            case GroupMetadataKey.API_KEY -> Optional.of(metadata(GroupMetadataKey.read(reader, KEY_VERSION), value));
-            default -> Optional.empty();
-        };
-    }
-
-    private static GroupRecord offset(OffsetCommitKey key, @Nullable ByteBuf value) {
+        var written = key.readShort();
+        var kind = written == OLD_OFFSET_COMMIT ? OffsetCommitKey.API_KEY : written;
+        if (!KNOWN.contains(kind)) {
+            return Optional.empty();
+        }
+        var readKey = CoordinatorRecords.readKey(kind, new MessageReader(key), KEY_VERSION);
         if (value == null) {
-            return new GroupRecord(key, OffsetCommitKey.API_KEY, null, (short) 0);
+            return Optional.of(new GroupRecord(readKey, kind, null, (short) 0));
         }
         var version = value.readShort();
-        var read = OffsetCommitValue.read(new MessageReader(value), version);
-        return new GroupRecord(key, OffsetCommitKey.API_KEY, read, version);
-    }
-
-    private static GroupRecord metadata(GroupMetadataKey key, @Nullable ByteBuf value) {
-        if (value == null) {
-            return new GroupRecord(key, GroupMetadataKey.API_KEY, null, (short) 0);
-        }
-        var version = value.readShort();
-        var read = GroupMetadataValue.read(new MessageReader(value), version);
-        return new GroupRecord(key, GroupMetadataKey.API_KEY, read, version);
+        return Optional.of(new GroupRecord(
+                readKey, kind, CoordinatorRecords.readValue(kind, new MessageReader(value), version), version));
     }
 
     /// An entry in the version that Apache Kafka writes.

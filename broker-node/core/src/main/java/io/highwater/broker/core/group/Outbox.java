@@ -70,7 +70,11 @@ final class Outbox implements Effects {
         if (completion == null) {
             throw new InvariantViolation("append " + appendId + " was reported twice or never asked for");
         }
-        completion.done(forMembers(error), nowMs);
+        if (error == ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND || error == ErrorCode.REQUEST_TIMED_OUT) {
+            completion.unreplicated(forMembers(error), nowMs);
+        } else {
+            completion.done(forMembers(error), nowMs);
+        }
     }
 
     /// Fails everything that is in flight.

@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
 import io.highwater.broker.protocol.message.UpdateFeaturesRequest;
 import io.highwater.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.highwater.broker.protocol.message.UpdateFeaturesResponse;
@@ -51,6 +52,31 @@ class FeatureDecisionsTest {
 
         assertThat(update(request(ELIGIBLE, 1, UPGRADE), LATEST).errorMessage())
                 .contains("could not be set to 1 because it depends on metadata.version level 23");
+    }
+
+    @Test
+    void consumerGroupsAreSwitchedOnOnceWhenTheLastOlderBrokerIsReplaced() {
+        agreeOn(Features.GROUPS, 0);
+        for (var id : List.of(1, 2)) {
+            var older = cluster.registration(id);
+            older.features().removeIf(feature -> feature.name().equals(Features.GROUPS));
+            restart(older);
+        }
+
+        restart(cluster.registration(1));
+        assertThat(Features.hasConsumerGroups(cluster.image)).isFalse();
+        restart(cluster.registration(2));
+        assertThat(Features.hasConsumerGroups(cluster.image)).isTrue();
+
+        assertThat(update(Features.GROUPS, 0, SAFE_DOWNGRADE)).isEqualTo(ErrorCode.NONE);
+        restart(cluster.registration(2));
+        assertThat(Features.hasConsumerGroups(cluster.image)).isFalse();
+    }
+
+    private void restart(BrokerRegistrationRequest request) {
+        assertThat(cluster.commit(cluster.controller.registerBroker(cluster.image, request, cluster.log.size()))
+                        .errorCode())
+                .isZero();
     }
 
     private void agreeOn(String feature, int level) {

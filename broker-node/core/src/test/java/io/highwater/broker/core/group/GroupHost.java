@@ -2,6 +2,8 @@ package io.highwater.broker.core.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.group.consumer.ConsumerSettings;
+import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
 import io.highwater.broker.protocol.message.DeleteGroupsResponse;
@@ -22,6 +24,7 @@ import io.highwater.broker.protocol.message.SyncGroupRequest;
 import io.highwater.broker.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.highwater.broker.protocol.message.SyncGroupResponse;
 import io.highwater.broker.protocol.wire.Message;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -30,6 +33,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +53,9 @@ final class GroupHost {
     final Map<Long, Message> replies = new HashMap<>();
     final Set<Long> asked = new HashSet<>();
     final Map<GroupTimer, Long> timers = new HashMap<>();
+    final FakeTopics topics = new FakeTopics();
+    ConsumerSettings consumerSettings = ConsumerSettings.DEFAULTS.withTimes(45_000, 5_000, 0);
+    Budget memory = Budget.unlimited();
     boolean appendsComplete = true;
 
     private final GroupSettings settings;
@@ -60,17 +67,36 @@ final class GroupHost {
 
     GroupHost(GroupSettings settings) {
         this.settings = settings;
-        this.coordinator = new GroupCoordinator(settings, new Random(42));
+        this.coordinator = new GroupCoordinator(settings, _ -> consumerSettings, topics, memory, new Random(42));
         run(coordinator.onLoaded(nowMs));
     }
 
     /// A new coordinator over the same log, as after a restart.
     void restart() {
-        coordinator = new GroupCoordinator(settings, new Random(43));
+        coordinator = new GroupCoordinator(settings, _ -> consumerSettings, topics, memory, new Random(42 + nextToken));
         timers.clear();
         pendingAppends.clear();
-        log.forEach(coordinator::replay);
+        log.forEach(record -> coordinator.replay(readBack(record)));
         run(coordinator.onLoaded(nowMs));
+    }
+
+    private static GroupRecord readBack(GroupRecord record) {
+        var value = GroupRecordCodec.valueBytes(record);
+        return GroupRecordCodec.read(
+                        Unpooled.wrappedBuffer(GroupRecordCodec.keyBytes(record)),
+                        value == null ? null : Unpooled.wrappedBuffer(value))
+                .orElseThrow()
+                .ownedBy(record.owner());
+    }
+
+    /// Leaves the last record of each key, as the cleaner does.
+    void compact(boolean keepsTombstones) {
+        var last = new LinkedHashMap<Message, GroupRecord>();
+        log.forEach(record -> last.putLast(record.key(), record));
+        log.clear();
+        last.values().stream()
+                .filter(record -> keepsTombstones || record.value() != null)
+                .forEach(log::add);
     }
 
     // ---- executing effects

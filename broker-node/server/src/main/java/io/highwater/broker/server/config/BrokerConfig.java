@@ -263,6 +263,15 @@ public final class BrokerConfig {
         return asked > 0 ? asked : (int) Math.max(1, cores / Math.max(1, nodesHere));
     }
 
+    /// The assignors of consumer groups by their short names, the default first; at least one.
+    public List<String> consumerAssignors() {
+        List<String> known = get(Settings.CONSUMER_ASSIGNORS).stream()
+                .flatMap(name -> assignor(name).stream())
+                .distinct()
+                .toList();
+        return known.isEmpty() ? Settings.CONSUMER_ASSIGNORS.defaultValue() : known;
+    }
+
     /// Whether an acknowledgement waits for an fsync.
     public boolean groupCommit() {
         return get(Settings.FLUSH_MODE).equals("group-commit");
@@ -387,6 +396,7 @@ public final class BrokerConfig {
         checkVoters(problems);
         checkAdvertised(problems);
         checkTimeouts(problems);
+        checkConsumerGroups(problems);
         checkRequestMemory(problems);
         warnOfReplicationFactors();
     }
@@ -484,6 +494,33 @@ public final class BrokerConfig {
                                     get(Settings.GROUP_MIN_SESSION_TIMEOUT_MS),
                                     get(Settings.GROUP_MAX_SESSION_TIMEOUT_MS)));
         }
+    }
+
+    private void checkConsumerGroups(List<String> problems) {
+        Setting<Integer> heartbeat = Settings.CONSUMER_HEARTBEAT_INTERVAL_MS.ofBroker();
+        Setting<Integer> session = Settings.CONSUMER_SESSION_TIMEOUT_MS.ofBroker();
+        if (get(heartbeat) >= get(session)) {
+            problems.add("%s = %s: the value must be less than %s = %s"
+                    .formatted(heartbeat.name(), get(heartbeat), session.name(), get(session)));
+        }
+        String policy = get(Settings.CONSUMER_MIGRATION_POLICY);
+        if (!policy.matches("(?i)bidirectional|upgrade|downgrade|disabled")) {
+            problems.add(
+                    "group.consumer.migration.policy = %s: the value must be bidirectional, upgrade, downgrade or disabled"
+                            .formatted(policy));
+        }
+        get(Settings.CONSUMER_ASSIGNORS).stream()
+                .filter(name -> assignor(name).isEmpty())
+                .forEach(name -> warnings.add(
+                        "group.consumer.assignors: %s has no effect; there are uniform and range".formatted(name)));
+    }
+
+    private static Optional<String> assignor(String name) {
+        return switch (name) {
+            case "uniform", "org.apache.kafka.coordinator.group.assignor.UniformAssignor" -> Optional.of("uniform");
+            case "range", "org.apache.kafka.coordinator.group.assignor.RangeAssignor" -> Optional.of("range");
+            default -> Optional.empty();
+        };
     }
 
     private void checkRequestMemory(List<String> problems) {

@@ -11,6 +11,7 @@ import io.highwater.broker.server.api.cluster.DescribeLogDirsHandler;
 import io.highwater.broker.server.api.cluster.FindCoordinatorHandler;
 import io.highwater.broker.server.api.fetch.FetchHandler;
 import io.highwater.broker.server.api.fetch.MetadataLogFetchHandler;
+import io.highwater.broker.server.api.group.ConsumerGroupDescribeHandler;
 import io.highwater.broker.server.api.group.ConsumerGroupHeartbeatHandler;
 import io.highwater.broker.server.api.group.DeleteGroupsHandler;
 import io.highwater.broker.server.api.group.DescribeGroupsHandler;
@@ -128,7 +129,8 @@ public record Apis(
                 new FindCoordinatorHandler(node.metadata(), creation, node.groups(), transactions),
                 new JoinGroupHandler(node.groups()),
                 new HeartbeatHandler(node.groups()),
-                new ConsumerGroupHeartbeatHandler(),
+                new ConsumerGroupHeartbeatHandler(node.groups(), background),
+                new ConsumerGroupDescribeHandler(node.groups()),
                 new LeaveGroupHandler(node.groups()),
                 new SyncGroupHandler(node.groups()),
                 new DescribeGroupsHandler(node.groups()),

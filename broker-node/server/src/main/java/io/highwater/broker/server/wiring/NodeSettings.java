@@ -4,6 +4,8 @@ import io.highwater.broker.core.controller.ControllerSettings;
 import io.highwater.broker.core.controller.InternalTopics;
 import io.highwater.broker.core.controller.TokenDecisions;
 import io.highwater.broker.core.group.GroupSettings;
+import io.highwater.broker.core.group.assignor.Assignor;
+import io.highwater.broker.core.group.consumer.ConsumerSettings;
 import io.highwater.broker.core.raft.RaftSettings;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.core.transaction.TransactionSettings;
@@ -13,10 +15,12 @@ import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.cluster.LiveSettings;
 import io.highwater.broker.server.runtime.controller.Membership;
 import io.highwater.broker.server.runtime.controller.QuorumSetup;
 import io.highwater.broker.server.runtime.controller.Registration;
+import io.highwater.broker.server.runtime.group.ConsumerGroups;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.quota.QuotaSettings;
 import io.highwater.broker.server.runtime.replication.ReplicaFetchers;
@@ -28,6 +32,7 @@ import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -96,6 +101,22 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.OFFSET_METADATA_MAX_BYTES),
                 config.get(Settings.OFFSETS_RETENTION_MINUTES) * 60_000L,
                 config.get(Settings.OFFSETS_RETENTION_CHECK_MS));
+    }
+
+    public ConsumerGroups consumerGroups(ClusterMetadata metadata, LiveSettings live) {
+        var fixed = new ConsumerSettings(
+                config.get(Settings.CONSUMER_SESSION_TIMEOUT_MS.ofBroker()),
+                config.get(Settings.CONSUMER_HEARTBEAT_INTERVAL_MS.ofBroker()),
+                config.get(Settings.CONSUMER_ASSIGNMENT_INTERVAL_MS.ofBroker()),
+                config.get(Settings.CONSUMER_MAX_SIZE),
+                config.get(Settings.CONSUMER_REGEX_REFRESH_MS),
+                config.consumerAssignors().stream()
+                        .map(name -> Assignor.valueOf(name.toUpperCase(Locale.ROOT)))
+                        .toList(),
+                ConsumerSettings.MigrationPolicy.valueOf(
+                        config.get(Settings.CONSUMER_MIGRATION_POLICY).toUpperCase(Locale.ROOT)));
+        return new ConsumerGroups(
+                metadata, live, fixed, config.get(Settings.GROUP_PROTOCOLS).contains("consumer"));
     }
 
     public Limits limits(MetricRegistry registry) {

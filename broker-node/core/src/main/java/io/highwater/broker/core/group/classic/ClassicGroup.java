@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 /// protocols; the next generation; checks of a member's claims; offsets; the end.
 public final class ClassicGroup implements GroupKind {
     /// The protocol type of consumers, whose subscriptions we can read.
-    static final String CONSUMER = "consumer";
+    public static final String CONSUMER = "consumer";
 
     private final Group group;
     private final Effects effects;
-    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, ClassicMember> members = new LinkedHashMap<>();
     private final Map<String, String> staticMembers = new LinkedHashMap<>();
     private final Set<String> pendingJoins = new LinkedHashSet<>();
     private final Set<String> pendingSyncs = new LinkedHashSet<>();
@@ -67,9 +67,12 @@ public final class ClassicGroup implements GroupKind {
     @Override
     public long bytes() {
         if (membersBytes < 0) {
-            membersBytes = members.values().stream().mapToLong(Member::bytes).sum()
-                    + pendingJoins.stream().mapToLong(Member::pendingBytes).sum()
-                    + (protocolType == null ? 0 : 2L * protocolType.length());
+            membersBytes =
+                    members.values().stream().mapToLong(ClassicMember::bytes).sum()
+                            + pendingJoins.stream()
+                                    .mapToLong(ClassicMember::pendingBytes)
+                                    .sum()
+                            + (protocolType == null ? 0 : 2L * protocolType.length());
         }
         return membersBytes;
     }
@@ -115,7 +118,7 @@ public final class ClassicGroup implements GroupKind {
         state = sameState;
     }
 
-    int generation() {
+    public int generation() {
         return generation;
     }
 
@@ -156,11 +159,11 @@ public final class ClassicGroup implements GroupKind {
 
     // ---- members coming and going
 
-    Collection<Member> members() {
+    public Collection<ClassicMember> members() {
         return members.values();
     }
 
-    Optional<Member> member(String memberId) {
+    Optional<ClassicMember> member(String memberId) {
         return Optional.ofNullable(members.get(memberId));
     }
 
@@ -172,7 +175,7 @@ public final class ClassicGroup implements GroupKind {
         return !members.isEmpty();
     }
 
-    void add(Member member, String memberProtocolType) {
+    void add(ClassicMember member, String memberProtocolType) {
         if (members.isEmpty()) {
             protocolType = memberProtocolType;
         }
@@ -205,14 +208,14 @@ public final class ClassicGroup implements GroupKind {
     long metadataSizeWithout(String memberId) {
         return members.values().stream()
                 .filter(member -> !member.id().equals(memberId))
-                .mapToLong(member -> Member.metadataSize(member.protocols()))
+                .mapToLong(member -> ClassicMember.metadataSize(member.protocols()))
                 .sum();
     }
 
     /// Longest time that a member wants to be waited for.
     int rebalanceTimeoutMs() {
         return members.values().stream()
-                .mapToInt(Member::rebalanceTimeoutMs)
+                .mapToInt(ClassicMember::rebalanceTimeoutMs)
                 .max()
                 .orElse(0);
     }
@@ -224,7 +227,7 @@ public final class ClassicGroup implements GroupKind {
     }
 
     /// Gives a static member its new id. It keeps its place, its assignment and its leadership.
-    Member replaceStaticMember(String instanceId, String oldId, String newId) {
+    ClassicMember replaceStaticMember(String instanceId, String oldId, String newId) {
         var old = members.remove(oldId);
         if (old == null) {
             throw new InvariantViolation("group " + id() + " has no member " + oldId + " to replace");
@@ -258,14 +261,14 @@ public final class ClassicGroup implements GroupKind {
     }
 
     long awaitingJoinCount() {
-        return members.values().stream().filter(Member::isAwaitingJoin).count();
+        return members.values().stream().filter(ClassicMember::isAwaitingJoin).count();
     }
 
     boolean everybodyJoined() {
-        return pendingJoins.isEmpty() && members.values().stream().allMatch(Member::isAwaitingJoin);
+        return pendingJoins.isEmpty() && members.values().stream().allMatch(ClassicMember::isAwaitingJoin);
     }
 
-    List<Member> absentDynamicMembers() {
+    List<ClassicMember> absentDynamicMembers() {
         return members.values().stream()
                 .filter(member -> !member.isAwaitingJoin() && !member.isStatic())
                 .toList();
@@ -273,10 +276,11 @@ public final class ClassicGroup implements GroupKind {
 
     /// Makes sure that the leader is one that has joined; false when no member has.
     boolean electJoinedLeader() {
-        if (leader != null && member(leader).map(Member::isAwaitingJoin).orElse(false)) {
+        if (leader != null && member(leader).map(ClassicMember::isAwaitingJoin).orElse(false)) {
             return true;
         }
-        var joined = members.values().stream().filter(Member::isAwaitingJoin).findFirst();
+        var joined =
+                members.values().stream().filter(ClassicMember::isAwaitingJoin).findFirst();
         joined.ifPresent(member -> leader = member.id());
         return joined.isPresent();
     }
@@ -338,7 +342,7 @@ public final class ClassicGroup implements GroupKind {
         return best;
     }
 
-    boolean isConsumerGroup() {
+    public boolean isConsumerGroup() {
         return CONSUMER.equals(protocolType);
     }
 
@@ -405,8 +409,8 @@ public final class ClassicGroup implements GroupKind {
                 .collect(Collectors.toList());
     }
 
-    byte[] metadataOf(Member member) {
-        return protocol == null ? Member.NO_ASSIGNMENT : member.metadata(protocol);
+    byte[] metadataOf(ClassicMember member) {
+        return protocol == null ? ClassicMember.NO_ASSIGNMENT : member.metadata(protocol);
     }
 
     Map<String, byte[]> assignments() {
@@ -437,7 +441,7 @@ public final class ClassicGroup implements GroupKind {
     }
 
     /// The member has given a sign of life.
-    void extendSession(Member member, long nowMs) {
+    void extendSession(ClassicMember member, long nowMs) {
         effects.schedule(Deadline.session(id(), member.id()), nowMs + member.sessionTimeoutMs());
     }
 

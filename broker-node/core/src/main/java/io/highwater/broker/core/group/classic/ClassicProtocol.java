@@ -1,7 +1,9 @@
 package io.highwater.broker.core.group.classic;
 
 import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Deadline;
 import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
@@ -12,6 +14,7 @@ import io.highwater.broker.protocol.message.JoinGroupRequest;
 import io.highwater.broker.protocol.message.LeaveGroupRequest;
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import io.highwater.broker.protocol.wire.Message;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +111,47 @@ public final class ClassicProtocol {
 
     public void onSyncDeadline(ClassicGroup group, long nowMs) {
         rebalance.onSyncDeadline(group, nowMs);
+    }
+
+    // ---- groups that change their kind
+
+    /// What is wrong with a join, whatever the kind of its group.
+    public ErrorCode check(JoinGroupRequest request) {
+        return joins.check(request);
+    }
+
+    /// Whether a classic group may have so many members.
+    public boolean hasSeats(int count) {
+        return count <= settings.maxSize();
+    }
+
+    /// Makes a classic group of consumers, and starts a rebalance: its leader must learn that it has to assign.
+    ///
+    /// @param consumers at least one; they have a protocol in common
+    public void takeOver(Group group, int generation, List<ClassicMember> consumers, long nowMs) {
+        var classic = new ClassicGroup(group, effects, nowMs);
+        consumers.forEach(member -> classic.add(member, ClassicGroup.CONSUMER));
+        classic.restore(
+                generation,
+                ClassicGroup.CONSUMER,
+                classic.selectProtocol(),
+                consumers.getFirst().id(),
+                nowMs);
+        classic.restored();
+        group.convert(classic);
+        group.log().put(ClassicRecords.metadata(classic, classic.assignments()));
+        consumers.forEach(member -> classic.extendSession(member, nowMs));
+        rebalance.start(classic, nowMs);
+    }
+
+    /// The members belong to another kind of group now. Those that wait are told to join again.
+    public void handOver(ClassicGroup group) {
+        dismiss(group, ErrorCode.REBALANCE_IN_PROGRESS);
+        group.members().forEach(member -> rebalance.endSession(group, member.id()));
+        effects.cancel(Deadline.join(group.id()));
+        rebalance.endSyncPhase(group);
+        // Appends that are still under way find nothing to go on with.
+        group.doom();
     }
 
     // ---- loading and resigning

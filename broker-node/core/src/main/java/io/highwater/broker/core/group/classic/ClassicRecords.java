@@ -23,7 +23,7 @@ final class ClassicRecords {
                         .rebalanceTimeout(member.rebalanceTimeoutMs())
                         .sessionTimeout(member.sessionTimeoutMs())
                         .subscription(group.metadataOf(member))
-                        .assignment(assignments.getOrDefault(member.id(), Member.NO_ASSIGNMENT)))
+                        .assignment(assignments.getOrDefault(member.id(), ClassicMember.NO_ASSIGNMENT)))
                 .toList();
         var value = new GroupMetadataValue()
                 .protocolType(group.protocolType().orElse(""))
@@ -53,11 +53,11 @@ final class ClassicRecords {
         group.restored();
     }
 
-    private static Member member(MemberMetadata recorded, GroupMetadataValue group) {
+    private static ClassicMember member(MemberMetadata recorded, GroupMetadataValue group) {
         var protocol = new JoinGroupRequest.JoinGroupRequestProtocol()
                 .name(group.protocol() == null ? "" : group.protocol())
                 .metadata(recorded.subscription());
-        var member = new Member(
+        var member = new ClassicMember(
                 recorded.memberId(),
                 recorded.groupInstanceId(),
                 recorded.clientId(),

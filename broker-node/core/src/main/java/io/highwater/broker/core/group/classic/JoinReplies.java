@@ -1,17 +1,25 @@
 package io.highwater.broker.core.group.classic;
 
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.JoinGroupRequest;
 import io.highwater.broker.protocol.message.JoinGroupResponse;
 
 /// Builds answers to joins, with the peculiarities of the versions.
-final class JoinReplies {
+public final class JoinReplies {
+    private static final short MEMBER_ID_REQUIRED = 4;
     private static final short NULLABLE_PROTOCOL_NAME = 7;
     private static final short SKIP_ASSIGNMENT = 9;
     private static final String NO_MEMBER = "";
 
     private JoinReplies() {}
 
-    static JoinGroupResponse refusal(String memberId, ErrorCode error, short version) {
+    /// Whether a new dynamic member must come twice, so that a client that lost the first answer does not leave an
+    /// unused member in the group.
+    public static boolean requiresMemberId(JoinGroupRequest request, short version) {
+        return version >= MEMBER_ID_REQUIRED && request.memberId().isEmpty() && request.groupInstanceId() == null;
+    }
+
+    public static JoinGroupResponse refusal(String memberId, ErrorCode error, short version) {
         var response =
                 new JoinGroupResponse().memberId(memberId).leader(NO_MEMBER).errorCode(error.code());
         return version < NULLABLE_PROTOCOL_NAME ? response.protocolName("") : response.protocolName(null);
@@ -23,26 +31,26 @@ final class JoinReplies {
     }
 
     /// The member is in the current generation; its leader gets the list of all members.
-    static JoinGroupResponse joined(ClassicGroup group, Member member, short version) {
+    static JoinGroupResponse joined(ClassicGroup group, ClassicMember member, short version) {
         var response = welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
         return group.isLeader(member.id()) ? response.members(group.memberMetadata()) : response;
     }
 
     /// The member is in the current generation and only needs its id; no assignment is computed.
-    static JoinGroupResponse unchanged(ClassicGroup group, Member member, short version) {
+    static JoinGroupResponse unchanged(ClassicGroup group, ClassicMember member, short version) {
         return welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
     }
 
     /// A static member came back and keeps its assignment. If it leads, it must not assign anew: newer clients are
     /// told so, older ones are told that the leader is another member: their own previous member id.
-    static JoinGroupResponse returned(ClassicGroup group, Member member, String formerLeader, short version) {
+    static JoinGroupResponse returned(ClassicGroup group, ClassicMember member, String formerLeader, short version) {
         if (version < SKIP_ASSIGNMENT) {
             return welcome(group, member, version).leader(formerLeader);
         }
         return joined(group, member, version).skipAssignment(group.isLeader(member.id()));
     }
 
-    private static JoinGroupResponse welcome(ClassicGroup group, Member member, short version) {
+    private static JoinGroupResponse welcome(ClassicGroup group, ClassicMember member, short version) {
         return new JoinGroupResponse()
                 .memberId(member.id())
                 .generationId(group.generation())

@@ -19,10 +19,6 @@ import java.util.random.RandomGenerator;
 ///
 /// Map of the file: admission; new members; known members; static members that came back.
 final class JoinRequests {
-    /// From this version on a new dynamic member must come twice, so that a client that lost the first answer does
-    /// not leave an unused member in the group.
-    private static final short MEMBER_ID_REQUIRED = 4;
-
     /// What the members of a group may bring along together, in bytes. Eight times what fits into the record of a group
     /// that Apache Kafka writes by default.
     private static final long MAX_METADATA_SIZE = 8 * 1024 * 1024;
@@ -53,11 +49,9 @@ final class JoinRequests {
     // ---- admission
 
     void on(JoinGroupRequest request, Caller caller, long nowMs) {
-        if (request.groupId().isEmpty()) {
-            refuse(request.memberId(), ErrorCode.INVALID_GROUP_ID, caller);
-        } else if (request.sessionTimeoutMs() < settings.minSessionTimeoutMs()
-                || request.sessionTimeoutMs() > settings.maxSessionTimeoutMs()) {
-            refuse(request.memberId(), ErrorCode.INVALID_SESSION_TIMEOUT, caller);
+        var error = check(request);
+        if (error != ErrorCode.NONE) {
+            refuse(request.memberId(), error, caller);
         } else if (isUnknown(request)
                 || groups.find(request.groupId(), ClassicGroup.class).isPresent()) {
             var group = groups.findOrCreate(request.groupId(), nowMs);
@@ -72,13 +66,24 @@ final class JoinRequests {
         }
     }
 
+    /// What is wrong with a join, whatever its group.
+    ErrorCode check(JoinGroupRequest request) {
+        if (request.groupId().isEmpty()) {
+            return ErrorCode.INVALID_GROUP_ID;
+        }
+        if (request.sessionTimeoutMs() < settings.minSessionTimeoutMs()
+                || request.sessionTimeoutMs() > settings.maxSessionTimeoutMs()) {
+            return ErrorCode.INVALID_SESSION_TIMEOUT;
+        }
+        return request.protocols().size() > MAX_PROTOCOLS ? ErrorCode.INCONSISTENT_GROUP_PROTOCOL : ErrorCode.NONE;
+    }
+
     private void admit(ClassicGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
         if (!hasRoomFor(group, request)) {
             turnAway(group, request, caller, nowMs);
         } else if (group.isDead()) {
             refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
-        } else if (request.protocols().size() > MAX_PROTOCOLS
-                || !group.supports(request.protocolType(), request.protocols())) {
+        } else if (!group.supports(request.protocolType(), request.protocols())) {
             refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
         } else if (!groups.mayGrow(group.group(), growth(group, request, caller))) {
             refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
@@ -94,13 +99,13 @@ final class JoinRequests {
     /// In bytes; nothing for a member that comes again as it was.
     private static long growth(ClassicGroup group, JoinGroupRequest request, Caller caller) {
         var known = group.member(group.staticMember(request.groupInstanceId()).orElse(request.memberId()));
-        return Member.joining(request.memberId(), request, caller).bytes()
-                - known.map(Member::bytes).orElse(0L);
+        return ClassicMember.joining(request.memberId(), request, caller).bytes()
+                - known.map(ClassicMember::bytes).orElse(0L);
     }
 
     private boolean hasRoomFor(ClassicGroup group, JoinGroupRequest request) {
         return hasSeatFor(group, request)
-                && group.metadataSizeWithout(request.memberId()) + Member.metadataSize(request.protocols())
+                && group.metadataSizeWithout(request.memberId()) + ClassicMember.metadataSize(request.protocols())
                         <= MAX_METADATA_SIZE;
     }
 
@@ -111,7 +116,9 @@ final class JoinRequests {
         return switch (group.state()) {
             case Empty _, Dead _ -> true;
             case GatheringMembers _, AwaitingJoins _ ->
-                group.member(request.memberId()).map(Member::isAwaitingJoin).orElse(false)
+                group.member(request.memberId())
+                                .map(ClassicMember::isAwaitingJoin)
+                                .orElse(false)
                         || group.awaitingJoinCount() < settings.maxSize();
             case CompletingRebalance _, Stable _ ->
                 group.hasMember(request.memberId())
@@ -139,7 +146,7 @@ final class JoinRequests {
         var former = group.staticMember(instanceId);
         if (former.isPresent()) {
             replace(group, former.get(), memberId, request, caller, nowMs);
-        } else if (instanceId == null && caller.version() >= MEMBER_ID_REQUIRED) {
+        } else if (JoinReplies.requiresMemberId(request, caller.version())) {
             group.addPending(memberId);
             rebalance.startSession(group, memberId, request.sessionTimeoutMs(), nowMs);
             refuse(memberId, ErrorCode.MEMBER_ID_REQUIRED, caller);
@@ -155,7 +162,7 @@ final class JoinRequests {
             refuse(memberId, ErrorCode.FENCED_INSTANCE_ID, caller);
             return;
         }
-        var member = Member.joining(memberId, request, caller);
+        var member = ClassicMember.joining(memberId, request, caller);
         member.awaitJoin(Waiting.of(caller));
         rebalance.memberCame(group);
         group.add(member, request.protocolType());
@@ -188,7 +195,7 @@ final class JoinRequests {
         }
     }
 
-    private void rejoin(ClassicGroup group, Member member, JoinGroupRequest request, Caller caller, long nowMs) {
+    private void rejoin(ClassicGroup group, ClassicMember member, JoinGroupRequest request, Caller caller, long nowMs) {
         switch (group.state()) {
             case GatheringMembers _, AwaitingJoins _ -> update(group, member, request, caller, nowMs);
             case CompletingRebalance _ -> {
@@ -211,15 +218,17 @@ final class JoinRequests {
         }
     }
 
-    private void update(ClassicGroup group, Member member, JoinGroupRequest request, Caller caller, long nowMs) {
+    private void update(ClassicGroup group, ClassicMember member, JoinGroupRequest request, Caller caller, long nowMs) {
         update(member, request, caller);
         group.membersChanged();
         rebalance.startOrAdvance(group, nowMs);
     }
 
-    private void update(Member member, JoinGroupRequest request, Caller caller) {
+    private void update(ClassicMember member, JoinGroupRequest request, Caller caller) {
         member.update(
-                request.protocols(), Member.rebalanceTimeoutMs(request, caller.version()), request.sessionTimeoutMs());
+                request.protocols(),
+                ClassicMember.rebalanceTimeoutMs(request, caller.version()),
+                request.sessionTimeoutMs());
         member.awaitJoin(Waiting.of(caller))
                 .ifPresent(repeated -> effects.reply(
                         repeated.token(),
@@ -247,7 +256,8 @@ final class JoinRequests {
     }
 
     /// Nothing changes for the others; only the log must learn the new id before the member may use it.
-    private void keepAssignment(ClassicGroup group, Member member, String instanceId, Former former, Caller caller) {
+    private void keepAssignment(
+            ClassicGroup group, ClassicMember member, String instanceId, Former former, Caller caller) {
         var generation = group.generation();
         group.log().attempt(List.of(ClassicRecords.metadata(group, group.assignments())), (error, doneMs) -> {
             var stillThere = group.member(member.id()).isPresent() && member.isAwaitingJoin(caller.token());
@@ -276,11 +286,11 @@ final class JoinRequests {
             List<JoinGroupRequest.JoinGroupRequestProtocol> protocols,
             int rebalanceTimeoutMs,
             int sessionTimeoutMs) {
-        Former(String id, String leader, Member member) {
+        Former(String id, String leader, ClassicMember member) {
             this(id, leader, member.protocols(), member.rebalanceTimeoutMs(), member.sessionTimeoutMs());
         }
 
-        void restore(Member member) {
+        void restore(ClassicMember member) {
             member.update(protocols, rebalanceTimeoutMs, sessionTimeoutMs);
         }
     }

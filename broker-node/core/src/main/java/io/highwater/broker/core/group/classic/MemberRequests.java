@@ -13,16 +13,12 @@ import io.highwater.broker.protocol.message.HeartbeatRequest;
 import io.highwater.broker.protocol.message.HeartbeatResponse;
 import io.highwater.broker.protocol.message.LeaveGroupRequest;
 import io.highwater.broker.protocol.message.LeaveGroupRequest.MemberIdentity;
-import io.highwater.broker.protocol.message.LeaveGroupResponse;
 import io.highwater.broker.protocol.message.LeaveGroupResponse.MemberResponse;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Members that stay (heartbeats), leave (LeaveGroup) or time out (session timeout).
 final class MemberRequests {
-    /// From this version on several members can leave with one request.
-    private static final short BATCHED_LEAVE = 3;
-
     private final Groups groups;
     private final Rebalance rebalance;
     private final Effects effects;
@@ -71,17 +67,15 @@ final class MemberRequests {
 
     void onLeaveGroup(LeaveGroupRequest request, Caller caller, long nowMs) {
         if (request.groupId().isEmpty()) {
-            refuseLeave(ErrorCode.INVALID_GROUP_ID, caller);
+            answerLeave(List.of(), ErrorCode.INVALID_GROUP_ID, caller);
             return;
         }
-        var leaving = caller.version() < BATCHED_LEAVE
-                ? List.of(new MemberIdentity().memberId(request.memberId()))
-                : request.members();
+        var leaving = LeaveReplies.leaving(request, caller.version());
         var found = groups.find(request.groupId(), ClassicGroup.class);
         if (found.isEmpty()) {
-            answerLeave(leaving.stream().map(MemberRequests::unknown).toList(), caller);
+            answerLeave(leaving.stream().map(MemberRequests::unknown).toList(), ErrorCode.NONE, caller);
         } else if (found.get().isDead()) {
-            refuseLeave(ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
+            answerLeave(List.of(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
         } else {
             leave(found.get(), leaving, caller, nowMs);
         }
@@ -98,15 +92,9 @@ final class MemberRequests {
             rebalance.startOrAdvance(group, nowMs);
         }
         if (!wasAtWork || !group.isEmpty()) {
-            answerLeave(results, caller);
+            answerLeave(results, ErrorCode.NONE, caller);
         } else {
-            group.log().afterAll(nowMs, (error, _) -> {
-                if (error == ErrorCode.NONE) {
-                    answerLeave(results, caller);
-                } else {
-                    refuseLeave(error, caller);
-                }
-            });
+            group.log().afterAll(nowMs, (error, _) -> answerLeave(results, error, caller));
         }
         groups.removeIfUnused(group.group());
     }
@@ -115,42 +103,25 @@ final class MemberRequests {
         if (identity.memberId().isEmpty()) {
             var member = group.staticMember(identity.groupInstanceId()).flatMap(group::member);
             member.ifPresent(found -> rebalance.remove(group, found));
-            return member.isPresent() ? result(identity, ErrorCode.NONE) : unknown(identity);
+            return member.isPresent() ? LeaveReplies.result(identity, ErrorCode.NONE) : unknown(identity);
         }
         if (group.isPending(identity.memberId())) {
             rebalance.forget(group, identity.memberId());
-            return result(identity, ErrorCode.NONE);
+            return LeaveReplies.result(identity, ErrorCode.NONE);
         }
         var error = group.check(identity.memberId(), identity.groupInstanceId());
         if (error == ErrorCode.NONE) {
             group.member(identity.memberId()).ifPresent(member -> rebalance.remove(group, member));
         }
-        return result(identity, error);
+        return LeaveReplies.result(identity, error);
     }
 
     private static MemberResponse unknown(MemberIdentity identity) {
-        return result(identity, ErrorCode.UNKNOWN_MEMBER_ID);
+        return LeaveReplies.result(identity, ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
-    private static MemberResponse result(MemberIdentity identity, ErrorCode error) {
-        return new MemberResponse()
-                .memberId(identity.memberId())
-                .groupInstanceId(identity.groupInstanceId())
-                .errorCode(error.code());
-    }
-
-    private void answerLeave(List<MemberResponse> results, Caller caller) {
-        var response = new LeaveGroupResponse();
-        if (caller.version() < BATCHED_LEAVE) {
-            response.errorCode(results.getFirst().errorCode());
-        } else {
-            response.members(new ArrayList<>(results));
-        }
-        effects.reply(caller.token(), response);
-    }
-
-    private void refuseLeave(ErrorCode error, Caller caller) {
-        effects.reply(caller.token(), new LeaveGroupResponse().errorCode(error.code()));
+    private void answerLeave(List<MemberResponse> results, ErrorCode error, Caller caller) {
+        effects.reply(caller.token(), LeaveReplies.answer(results, error, caller.version()));
     }
 
     // ---- falling silent

@@ -144,7 +144,7 @@ final class Rebalance {
     /// The assignment is in the log: each member gets its part.
     void settle(ClassicGroup group, Map<String, byte[]> assignments, long nowMs) {
         for (var member : group.members()) {
-            member.assign(assignments.getOrDefault(member.id(), Member.NO_ASSIGNMENT));
+            member.assign(assignments.getOrDefault(member.id(), ClassicMember.NO_ASSIGNMENT));
         }
         group.become(new Stable(), nowMs);
         for (var member : group.members()) {
@@ -155,19 +155,19 @@ final class Rebalance {
     /// There will be no assignment in this generation.
     void withdrawAssignments(ClassicGroup group, ErrorCode error, long nowMs) {
         for (var member : group.members()) {
-            member.assign(Member.NO_ASSIGNMENT);
+            member.assign(ClassicMember.NO_ASSIGNMENT);
             answerSync(group, member, syncRefusal(error), nowMs);
         }
     }
 
-    SyncGroupResponse assignmentOf(ClassicGroup group, Member member) {
+    SyncGroupResponse assignmentOf(ClassicGroup group, ClassicMember member) {
         return new SyncGroupResponse()
                 .protocolType(group.protocolType().orElse(null))
                 .protocolName(group.protocol().orElse(null))
                 .assignment(member.assignment());
     }
 
-    private void answerSync(ClassicGroup group, Member member, SyncGroupResponse response, long nowMs) {
+    private void answerSync(ClassicGroup group, ClassicMember member, SyncGroupResponse response, long nowMs) {
         member.takeSync().ifPresent(waiting -> {
             effects.reply(waiting.token(), response);
             group.extendSession(member, nowMs);
@@ -175,7 +175,7 @@ final class Rebalance {
     }
 
     /// The member has come for its assignment.
-    void syncArrived(ClassicGroup group, Member member) {
+    void syncArrived(ClassicGroup group, ClassicMember member) {
         group.pendingSyncs().remove(member.id());
         if (group.pendingSyncs().isEmpty()) {
             effects.cancel(syncDeadline(group));
@@ -194,7 +194,7 @@ final class Rebalance {
         start(group, nowMs);
     }
 
-    private void endSyncPhase(ClassicGroup group) {
+    void endSyncPhase(ClassicGroup group) {
         group.pendingSyncs().clear();
         effects.cancel(syncDeadline(group));
     }
@@ -210,7 +210,7 @@ final class Rebalance {
     }
 
     /// Takes a member out and tells it so if it is waiting. Does not start a rebalance.
-    void remove(ClassicGroup group, Member member) {
+    void remove(ClassicGroup group, ClassicMember member) {
         member.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), JoinReplies.removed(waiting.version())));
         member.takeSync()
                 .ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.UNKNOWN_MEMBER_ID)));
@@ -224,12 +224,12 @@ final class Rebalance {
     }
 
     /// A static member came back under another id while the old incarnation may still be waiting.
-    void fence(Member old) {
+    void fence(ClassicMember old) {
         old.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), fencedJoin(old, waiting)));
         old.takeSync().ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.FENCED_INSTANCE_ID)));
     }
 
-    private static JoinGroupResponse fencedJoin(Member old, Waiting waiting) {
+    private static JoinGroupResponse fencedJoin(ClassicMember old, Waiting waiting) {
         return JoinReplies.refusal(old.id(), ErrorCode.FENCED_INSTANCE_ID, waiting.version());
     }
 

@@ -64,8 +64,13 @@ final class SyncRequests {
         if (request.generationId() != group.generation()) {
             return ErrorCode.ILLEGAL_GENERATION;
         }
+        // Who joined while this was a consumer group was told its own first protocol, and must only join again.
+        var name = request.protocolName();
+        var isOutdated = group.isPreparing()
+                && name != null
+                && group.member(request.memberId()).orElseThrow().supports(name);
         return contradicts(request.protocolType(), group.protocolType().orElse(null))
-                        || contradicts(request.protocolName(), group.protocol().orElse(null))
+                        || (!isOutdated && contradicts(name, group.protocol().orElse(null)))
                 ? ErrorCode.INCONSISTENT_GROUP_PROTOCOL
                 : ErrorCode.NONE;
     }
@@ -74,7 +79,7 @@ final class SyncRequests {
         return claimed != null && !claimed.equals(actual);
     }
 
-    private void sync(ClassicGroup group, Member member, SyncGroupRequest request, Caller caller) {
+    private void sync(ClassicGroup group, ClassicMember member, SyncGroupRequest request, Caller caller) {
         switch (group.state()) {
             case PreparingRebalance _ -> refuse(ErrorCode.REBALANCE_IN_PROGRESS, caller);
             case CompletingRebalance completing -> {
@@ -106,7 +111,7 @@ final class SyncRequests {
 
     private void await(
             ClassicGroup group,
-            Member member,
+            ClassicMember member,
             CompletingRebalance completing,
             SyncGroupRequest request,
             Caller caller) {

@@ -50,12 +50,10 @@ public final class Group {
         return type.isInstance(kind) ? Optional.of(type.cast(kind)) : Optional.empty();
     }
 
-    /// Goes on as another kind, whose records must follow the tombstones that this writes.
+    /// Goes on as another kind. The caller puts its records next, so that they are one batch with the tombstones.
     public void convert(GroupKind next) {
-        log.seal();
         if (!kind.isBlank()) {
             kind.tombstones().forEach(log::put);
-            log.seal();
         }
         restore(next);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /// The records of one group's members on their way to the log. One batch is in flight at a time, so the log never has
-/// a later change without an earlier one. What changes meanwhile is written together, each key once.
+/// a later change without an earlier one. What changes meanwhile is written together.
 ///
 /// There are two ways to write:
 ///
@@ -17,6 +17,9 @@ import java.util.function.BiConsumer;
 ///   back. To a client that is told of a failure, that looks like a lost answer.
 /// - [#attempt]: one try, after which the caller goes on or rolls back.
 public final class GroupLog {
+    /// So many entries may pile up while the log fails, before they are compacted.
+    private static final int MAX_BACKLOG = 1_000;
+
     private final BiConsumer<List<Entry>, Completion> append;
     private final Runnable onWork;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(2);
@@ -28,7 +31,7 @@ public final class GroupLog {
     private static final class Batch {
         final long number;
         final boolean isRepeated;
-        final LinkedHashMap<Message, Entry> entries = new LinkedHashMap<>();
+        final List<Entry> entries = new ArrayList<>();
         final List<Completion> waiting = new ArrayList<>();
         boolean isOpen;
 
@@ -36,6 +39,14 @@ public final class GroupLog {
             this.number = number;
             this.isRepeated = isRepeated;
             this.isOpen = isRepeated;
+        }
+
+        /// Leaves the last entry of each key, as the log's cleaner will.
+        void compact() {
+            var last = new LinkedHashMap<Message, Entry>();
+            entries.forEach(entry -> last.putLast(entry.key(), entry));
+            entries.clear();
+            entries.addAll(last.values());
         }
     }
 
@@ -49,14 +60,14 @@ public final class GroupLog {
     public long put(Entry entry) {
         var last = batches.peekLast();
         var batch = last != null && last.isOpen ? last : add(true);
-        batch.entries.putLast(entry.key(), entry);
+        batch.entries.add(entry);
         return batch.number;
     }
 
     /// Tries once to write the entries as one batch.
     public void attempt(List<Entry> entries, Completion completion) {
         var batch = add(false);
-        entries.forEach(entry -> batch.entries.put(entry.key(), entry));
+        batch.entries.addAll(entries);
         batch.waiting.add(completion);
     }
 
@@ -90,13 +101,6 @@ public final class GroupLog {
         }
     }
 
-    /// Later records do not replace those so far.
-    void seal() {
-        if (!batches.isEmpty()) {
-            batches.getLast().isOpen = false;
-        }
-    }
-
     boolean isIdle() {
         return batches.isEmpty();
     }
@@ -107,7 +111,7 @@ public final class GroupLog {
             var batch = batches.getFirst();
             batch.isOpen = false;
             isInFlight = true;
-            append.accept(List.copyOf(batch.entries.values()), this::appended);
+            append.accept(List.copyOf(batch.entries), new Outcome());
         }
     }
 
@@ -125,11 +129,30 @@ public final class GroupLog {
         return batch;
     }
 
+    private final class Outcome implements Completion {
+        @Override
+        public void done(ErrorCode error, long nowMs) {
+            appended(error, nowMs);
+        }
+
+        /// When the last record has been replicated again, all before it have been too. The whole batch must not come
+        /// twice: Apache Kafka cannot replay the tombstones of a group that has already changed its kind.
+        @Override
+        public void unreplicated(ErrorCode error, long nowMs) {
+            var entries = batches.getFirst().entries;
+            entries.subList(0, entries.size() - 1).clear();
+            appended(error, nowMs);
+        }
+    }
+
     private void appended(ErrorCode error, long nowMs) {
         isInFlight = false;
         isFailing = error != ErrorCode.NONE && batches.getFirst().isRepeated;
         isWanted = !isFailing;
         var waiting = isFailing ? takeWaiting() : batches.removeFirst().waiting;
+        if (isFailing && batches.getLast().entries.size() > MAX_BACKLOG) {
+            batches.getLast().compact();
+        }
         onWork.run();
         waiting.forEach(completion -> completion.done(error, nowMs));
     }

@@ -1,29 +1,47 @@
 package io.highwater.broker.server.api.group;
 
+import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
+import static io.highwater.broker.core.controller.security.AclOperation.READ;
+import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
+import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
+
+import io.highwater.broker.core.group.GroupEffect;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.ClientPattern;
 import io.highwater.broker.server.api.Handler;
+import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.shard.Background;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Refuses the consumer protocol of Kafka 4 (KIP-848), as Apache Kafka does where it is switched off. Without the API
-/// some clients would wait for ever, and neither side would say why.
+/// A member of a consumer group joins, stays or leaves, and hears which partitions it has (KIP-848).
 public final class ConsumerGroupHeartbeatHandler
         implements Handler<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerGroupHeartbeatHandler.class);
     private static final Api<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> API =
             Api.of(ApiKey.CONSUMER_GROUP_HEARTBEAT, 0, 1, ConsumerGroupHeartbeatRequest::read);
-    private static final String REASON =
-            "This broker does not offer group.protocol=consumer. Set group.protocol=classic in the client.";
     private static final long COMPLAINT_MS = 10_000;
 
+    private final Groups groups;
+    private final Background background;
+    private final RegexSearches searches;
     private volatile long nextComplaintMs = Long.MIN_VALUE;
+
+    public ConsumerGroupHeartbeatHandler(Groups groups, Background background) {
+        this.groups = groups;
+        this.background = background;
+        this.searches = new RegexSearches(groups, background);
+    }
 
     @Override
     public Api<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> api() {
@@ -32,16 +50,69 @@ public final class ConsumerGroupHeartbeatHandler
 
     @Override
     public CompletionStage<ConsumerGroupHeartbeatResponse> handle(Call call, ConsumerGroupHeartbeatRequest request) {
-        long nowMs = call.shard().monotonicMs();
+        if (!call.may(READ, GROUP, request.groupId())) {
+            return refuse(call, ErrorCode.GROUP_AUTHORIZATION_FAILED, null);
+        }
+        List<String> topics = request.subscribedTopicNames();
+        if (topics != null && !topics.stream().allMatch(topic -> call.may(DESCRIBE, TOPIC, topic))) {
+            return refuse(call, ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
+        }
+        long version = groups.consumerGroups().version();
+        String regex = request.subscribedTopicRegex();
+        if (regex == null || regex.isEmpty()) {
+            return ask(call, request, version);
+        }
+        return background
+                .compute(call.shard(), () -> ClientPattern.flaw(regex))
+                .thenCompose(flaw -> flaw.isEmpty()
+                        ? ask(call, request, version)
+                        : refuse(
+                                call,
+                                ErrorCode.INVALID_REGULAR_EXPRESSION,
+                                "SubscribedTopicRegex `%.250s` is not a valid regular expression: %s."
+                                        .formatted(regex, flaw.get())));
+    }
+
+    private CompletionStage<ConsumerGroupHeartbeatResponse> ask(
+            Call call, ConsumerGroupHeartbeatRequest request, long version) {
+        return groups.ask(
+                request.groupId(),
+                call.requester(),
+                (coordinator, context, nowMs) -> {
+                    // Not before: a node that is starting knows no features yet, and clients give up at this answer.
+                    Optional<String> obstacle = groups.consumerGroups().obstacle();
+                    if (obstacle.isPresent()) {
+                        complain(call, request.groupId(), obstacle.get(), nowMs);
+                        return List.of(new GroupEffect.Reply(
+                                context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
+                    }
+                    List<GroupEffect> effects = coordinator.onConsumerGroupHeartbeat(request, context, nowMs);
+                    coordinator
+                            .regexToResolve(request.groupId(), request.memberId(), nowMs)
+                            .ifPresent(regex -> searches.start(call, request.groupId(), regex, version));
+                    return effects;
+                },
+                ConsumerGroupHeartbeatResponse.class,
+                error -> refusal(call, error, null));
+    }
+
+    /// Clients hide the reason.
+    private void complain(Call call, String groupId, String reason, long nowMs) {
         if (nowMs >= nextComplaintMs) {
             nextComplaintMs = nowMs + COMPLAINT_MS;
             LOG.atWarn()
                     .addKeyValue("connection", call.connection().address().getHostAddress())
-                    .addKeyValue("group", "%.250s".formatted(request.groupId()))
-                    .log("a consumer is refused: {}", REASON);
+                    .addKeyValue("group", "%.250s".formatted(groupId))
+                    .log("a consumer is refused: {}", reason);
         }
-        return CompletableFuture.completedFuture(new ConsumerGroupHeartbeatResponse()
-                .errorCode(call.code(ErrorCode.UNSUPPORTED_VERSION))
-                .errorMessage(REASON));
+    }
+
+    private static CompletionStage<ConsumerGroupHeartbeatResponse> refuse(
+            Call call, ErrorCode error, @Nullable String message) {
+        return CompletableFuture.completedFuture(refusal(call, error, message));
+    }
+
+    private static ConsumerGroupHeartbeatResponse refusal(Call call, ErrorCode error, @Nullable String message) {
+        return new ConsumerGroupHeartbeatResponse().errorCode(call.code(error)).errorMessage(message);
     }
 }

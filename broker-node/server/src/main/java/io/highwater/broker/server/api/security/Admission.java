@@ -34,6 +34,7 @@ import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
 import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
 import io.highwater.broker.protocol.message.BrokerRegistrationResponse;
+import io.highwater.broker.protocol.message.ConsumerGroupDescribeRequest;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.CreateAclsRequest;
 import io.highwater.broker.protocol.message.CreateDelegationTokenRequest;
@@ -121,9 +122,6 @@ record Admission(Call call) {
     Message refusal(Message request) {
         return switch (request) {
             case ApiVersionsRequest _, SaslHandshakeRequest _, SaslAuthenticateRequest _ -> null;
-            // Always refused.
-            case ConsumerGroupHeartbeatRequest _ -> null;
-
             // The handlers of these ask for each topic, group, transactional id or token.
             case ProduceRequest _,
                     FetchRequest _,
@@ -141,6 +139,8 @@ record Admission(Call call) {
                     IncrementalAlterConfigsRequest _,
                     FindCoordinatorRequest _,
                     DescribeGroupsRequest _,
+                    ConsumerGroupHeartbeatRequest _,
+                    ConsumerGroupDescribeRequest _,
                     ListGroupsRequest _,
                     DeleteGroupsRequest _,
                     OffsetCommitRequest _,

@@ -10,6 +10,7 @@ import io.highwater.broker.protocol.message.ListTransactionsRequest;
 import io.highwater.broker.protocol.message.ListTransactionsResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.ClientPattern;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.transaction.Transactions;
@@ -64,7 +65,7 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
                 .anyMatch(part -> part.error() != ErrorCode.NONE && part.error() != ErrorCode.NOT_COORDINATOR)) {
             return response.errorCode(call.code(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
         }
-        Optional<Predicate<String>> pattern = IdPattern.compile(request.transactionalIdPattern());
+        Optional<Predicate<String>> pattern = ClientPattern.compile(request.transactionalIdPattern());
         if (pattern.isEmpty()) {
             return response.errorCode(call.code(ErrorCode.INVALID_REGULAR_EXPRESSION));
         }

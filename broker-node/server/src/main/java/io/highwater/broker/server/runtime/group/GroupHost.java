@@ -163,6 +163,10 @@ final class GroupHost implements Host {
         }
     }
 
+    void regexResolved(String groupId, String regex, List<String> topics, long version) {
+        carryOut(coordinator.onRegexResolved(groupId, regex, topics, version, nowMs()));
+    }
+
     void topicsDeleted(List<String> topics) {
         if (state == State.ACTIVE) {
             carryOut(coordinator.onTopicsDeleted(topics, nowMs()));

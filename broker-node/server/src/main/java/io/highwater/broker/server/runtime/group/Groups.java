@@ -31,23 +31,33 @@ public final class Groups {
     public static final String OFFSETS_TOPIC = InternalTopics.CONSUMER_OFFSETS;
 
     private final Coordinators<GroupHost> coordinators;
+    private final ConsumerGroups consumerGroups;
 
     public Groups(
             Shards shards,
             Background background,
             ClusterMetadata metadata,
             GroupSettings settings,
+            ConsumerGroups consumerGroups,
             Budget memory,
             SecureRandom random) {
+        this.consumerGroups = consumerGroups;
         this.coordinators = new Coordinators<>(
                 OFFSETS_TOPIC,
                 shards,
                 metadata,
-                partition -> new GroupHost(partition, new GroupCoordinator(settings, memory, random), background));
+                partition -> new GroupHost(
+                        partition,
+                        new GroupCoordinator(settings, consumerGroups::settingsOf, consumerGroups, memory, random),
+                        background));
     }
 
     public Coordinators<?> coordinators() {
         return coordinators;
+    }
+
+    public ConsumerGroups consumerGroups() {
+        return consumerGroups;
     }
 
     /// Hands a request to the coordinator of the group. Completes with the coordinator's answer, or with what `refusal`
@@ -95,6 +105,19 @@ public final class Groups {
             Shard home, Function<GroupCoordinator, T> reading, Function<ErrorCode, T> refusal) {
         return coordinators.askAll(
                 home, host -> CompletableFuture.completedFuture(reading.apply(host.coordinator())), refusal);
+    }
+
+    /// Brings the topics of a regular expression to the coordinator of a group, if that is still here.
+    ///
+    /// @param version [ConsumerGroups#version] before the search began
+    public CompletionStage<ErrorCode> regexResolved(String groupId, String regex, List<String> topics, long version) {
+        return coordinators.ask(
+                groupId,
+                host -> {
+                    host.regexResolved(groupId, regex, topics, version);
+                    return CompletableFuture.completedFuture(ErrorCode.NONE);
+                },
+                error -> error);
     }
 
     /// Topics are gone, and with them what groups committed there.

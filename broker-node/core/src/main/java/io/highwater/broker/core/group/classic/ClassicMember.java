@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// One member of a classic group. Owned by its [ClassicGroup].
-final class Member {
+public final class ClassicMember {
     static final byte[] NO_ASSIGNMENT = new byte[0];
 
     /// What a member takes on the heap with its timer, without its texts and protocols.
@@ -30,7 +30,7 @@ final class Member {
     private @Nullable Waiting join;
     private @Nullable Waiting sync;
 
-    Member(
+    public ClassicMember(
             String id,
             @Nullable String instanceId,
             String clientId,
@@ -48,8 +48,8 @@ final class Member {
     }
 
     /// A member that has just asked to join.
-    static Member joining(String id, JoinGroupRequest request, Caller caller) {
-        var member = new Member(
+    static ClassicMember joining(String id, JoinGroupRequest request, Caller caller) {
+        var member = new ClassicMember(
                 id,
                 request.groupInstanceId(),
                 caller.clientId(),
@@ -62,15 +62,15 @@ final class Member {
     }
 
     /// The same member under another id: a static member that came back. It waits for nothing.
-    Member renamed(String newId) {
-        var member =
-                new Member(newId, instanceId, clientId, clientHost, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
+    ClassicMember renamed(String newId) {
+        var member = new ClassicMember(
+                newId, instanceId, clientId, clientHost, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
         member.assignment = assignment;
         return member;
     }
 
     /// Version 0 of the request has no rebalance timeout; the session timeout serves as one.
-    static int rebalanceTimeoutMs(JoinGroupRequest request, short version) {
+    public static int rebalanceTimeoutMs(JoinGroupRequest request, short version) {
         return version == 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
     }
 
@@ -184,40 +184,39 @@ final class Member {
         isNew = false;
     }
 
-    void assign(byte[] newAssignment) {
+    public void assign(byte[] newAssignment) {
         assignment = newAssignment;
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
-    @Nullable
-    String instanceId() {
+    public @Nullable String instanceId() {
         return instanceId;
     }
 
-    String clientId() {
+    public String clientId() {
         return clientId;
     }
 
-    String clientHost() {
+    public String clientHost() {
         return clientHost;
     }
 
-    int rebalanceTimeoutMs() {
+    public int rebalanceTimeoutMs() {
         return rebalanceTimeoutMs;
     }
 
-    int sessionTimeoutMs() {
+    public int sessionTimeoutMs() {
         return sessionTimeoutMs;
     }
 
-    List<JoinGroupRequestProtocol> protocols() {
+    public List<JoinGroupRequestProtocol> protocols() {
         return protocols;
     }
 
-    byte[] assignment() {
+    public byte[] assignment() {
         return assignment;
     }
 }

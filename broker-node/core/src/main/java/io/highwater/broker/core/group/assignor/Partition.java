@@ -1,0 +1,41 @@
+package io.highwater.broker.core.group.assignor;
+
+import io.highwater.broker.protocol.Uuid;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// One partition. A topic that is deleted and created anew has other partitions.
+public record Partition(Uuid topicId, int index) implements Comparable<Partition> {
+    @Override
+    public int compareTo(Partition other) {
+        var byTopic = topicId.compareTo(other.topicId);
+        return byTopic != 0 ? byTopic : Integer.compare(index, other.index);
+    }
+
+    /// The indexes of these partitions by topic, in their order, as messages list them.
+    public static <T> List<T> byTopic(Collection<Partition> partitions, BiFunction<Uuid, List<Integer>, T> topic) {
+        var indexes = new LinkedHashMap<Uuid, List<Integer>>();
+        partitions.forEach(one ->
+                indexes.computeIfAbsent(one.topicId, _ -> new ArrayList<>()).add(one.index));
+        return indexes.entrySet().stream()
+                .map(one -> topic.apply(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    /// The other way round.
+    public static <T> SortedSet<Partition> of(
+            List<T> topics, Function<T, Uuid> id, Function<T, List<Integer>> indexes) {
+        var partitions = new TreeSet<Partition>();
+        for (var topic : topics) {
+            var topicId = id.apply(topic);
+            indexes.apply(topic).forEach(index -> partitions.add(new Partition(topicId, index)));
+        }
+        return partitions;
+    }
+}

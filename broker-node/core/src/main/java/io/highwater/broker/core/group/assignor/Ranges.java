@@ -1,0 +1,35 @@
+package io.highwater.broker.core.group.assignor;
+
+import io.highwater.broker.core.group.state.Topic;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/// [Assignor#RANGE].
+final class Ranges {
+    /// Apache Kafka's order, so that nothing moves when a group goes from one broker to the other.
+    private static final Comparator<Audience.Candidate> STATIC_FIRST = Comparator.comparing(
+                    Audience.Candidate::instanceId, Comparator.nullsLast(Comparator.<String>naturalOrder()))
+            .thenComparing(Audience.Candidate::id);
+
+    private Ranges() {}
+
+    static void assign(List<Audience> audiences, BiConsumer<Partition, String> give) {
+        for (var pool : Pool.of(audiences)) {
+            var members = pool.members(audiences).sorted(STATIC_FIRST).toList();
+            pool.topics().forEach(topic -> assign(topic, members, give));
+        }
+    }
+
+    private static void assign(Topic topic, List<Audience.Candidate> members, BiConsumer<Partition, String> give) {
+        var each = topic.partitionCount() / members.size();
+        var withOneMore = topic.partitionCount() % members.size();
+        var next = 0;
+        for (var rank = 0; next < topic.partitionCount(); rank++) {
+            var end = next + each + (rank < withOneMore ? 1 : 0);
+            while (next < end) {
+                give.accept(new Partition(topic.id(), next++), members.get(rank).id());
+            }
+        }
+    }
+}

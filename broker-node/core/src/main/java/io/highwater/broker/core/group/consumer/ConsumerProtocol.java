@@ -1,0 +1,90 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.classic.ClassicProtocol;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Groups;
+import io.highwater.broker.core.group.state.Topics;
+import io.highwater.broker.protocol.message.ConsumerGroupDescribeResponse;
+import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.highwater.broker.protocol.wire.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The requests, deadlines and records of consumer groups.
+///
+/// Source: KIP-848; KIP-1082 (member ids), KIP-1099 (member type), KIP-1251 (epochs of partitions).
+public final class ConsumerProtocol {
+    private final Surroundings around;
+    private final Migration migration;
+    private final Heartbeats heartbeats;
+    private final ClassicRequests classicRequests;
+
+    /// @param settings those that count for a group now, by its id
+    /// @param random   source of member ids
+    public ConsumerProtocol(
+            Function<String, ConsumerSettings> settings,
+            Topics topics,
+            RandomGenerator random,
+            Groups groups,
+            Effects effects,
+            ClassicProtocol classic) {
+        this.around = new Surroundings(groups, effects, topics, settings, random);
+        this.migration = new Migration(around, classic);
+        this.heartbeats = new Heartbeats(around, migration);
+        this.classicRequests = new ClassicRequests(around, classic, migration);
+    }
+
+    public void onHeartbeat(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        heartbeats.on(request, caller, nowMs);
+    }
+
+    /// For requests of the classic protocol that name a consumer group.
+    public ClassicRequests classicRequests() {
+        return classicRequests;
+    }
+
+    public ConsumerGroupDescribeResponse.DescribedGroup describe(String groupId) {
+        return new Descriptions(around).describe(groupId);
+    }
+
+    /// A member's regular expression, if its topics must be found or found again.
+    public Optional<String> regexToResolve(ConsumerGroup group, String memberId, long nowMs) {
+        return group.roster()
+                .member(memberId)
+                .map(member -> member.details().regex())
+                .filter(regex -> group.planner().needsResolving(regex, nowMs));
+    }
+
+    /// @param version of the topics among which these were found
+    public void onRegexResolved(ConsumerGroup group, String regex, List<String> topics, long version, long nowMs) {
+        if (group.subscriptions().isUsed(regex)) {
+            group.planner().resolved(regex, topics, version, nowMs);
+        }
+    }
+
+    /// A member has been silent for its session timeout, or has not acted within its rebalance timeout.
+    public void onTimeout(ConsumerGroup group, String memberId, long nowMs) {
+        group.roster().member(memberId).ifPresent(member -> {
+            group.remove(List.of(member), nowMs);
+            migration.downgradeIfAllAreClassic(group, nowMs);
+        });
+    }
+
+    /// Folds one record; nothing happens for one of another kind of group.
+    ///
+    /// @param value null for a tombstone
+    public void replay(Message key, @Nullable Message value, String owner) {
+        new ConsumerReplay(around).apply(key, value, owner);
+    }
+
+    /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
+    public void onLoaded(ConsumerGroup group, long nowMs) {
+        group.membership().onLoaded();
+        group.subscriptions().resolvedRegexes().forEach(group.planner()::dropIfUnused);
+        group.startDeadlines(nowMs);
+    }
+}

@@ -1,0 +1,194 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.Member;
+import io.highwater.broker.core.group.membership.Progress;
+import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Completion;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves. A refusal changes no member.
+final class Heartbeats {
+    private final Surroundings around;
+    private final Migration migration;
+
+    Heartbeats(Surroundings around, Migration migration) {
+        this.around = around;
+        this.migration = migration;
+    }
+
+    void on(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        HeartbeatForm.check(request, caller.version(), around.settingsOf(request.groupId()))
+                .or(() -> checkGroup(request))
+                .or(() -> request.memberEpoch() == Progress.JOIN
+                        ? join(request, caller, nowMs)
+                        : ofMember(request, caller, nowMs))
+                .ifPresent(refusal -> around.effects()
+                        .reply(caller.token(), refused(refusal.error()).errorMessage(refusal.message())));
+    }
+
+    private Optional<Refusal> checkGroup(ConsumerGroupHeartbeatRequest request) {
+        var group = around.groups().find(request.groupId());
+        if (group.isPresent() && group.get().kind().isDead()) {
+            return Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The group is being deleted.");
+        }
+        if (request.memberEpoch() == Progress.JOIN) {
+            return Optional.empty();
+        }
+        if (group.isEmpty()) {
+            return Refusal.of(
+                    ErrorCode.GROUP_ID_NOT_FOUND, "Consumer group %s not found.".formatted(request.groupId()));
+        }
+        return group.get().kind() instanceof ConsumerGroup
+                ? Optional.empty()
+                : Refusal.of(
+                        ErrorCode.GROUP_ID_NOT_FOUND, "Group %s is not a consumer group.".formatted(request.groupId()));
+    }
+
+    // ---- joining
+
+    private Optional<Refusal> join(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        var group = around.groups().findOrCreate(request.groupId(), nowMs);
+        group.adopt(caller.user());
+        var consumers = group.as(ConsumerGroup.class).orElseGet(() -> new ConsumerGroup(group, around));
+        var memberId = request.memberId().isEmpty() ? around.newMemberId() : request.memberId();
+        var refusal = (consumers.isInForce() ? Optional.<Refusal>empty() : migration.draftUpgrade(consumers))
+                .or(() -> checkReleased(consumers, memberId, request.instanceId()))
+                .or(() -> stay(consumers, memberId, request, claim(request), caller, nowMs));
+        around.groups().removeIfUnused(group);
+        return refusal;
+    }
+
+    /// The reverse of the classic rule: the holder of an instance id stays, and the newcomer is refused. A holder of
+    /// the classic protocol cannot say that it has left, so it is replaced.
+    private static Optional<Refusal> checkReleased(ConsumerGroup group, String memberId, @Nullable String instanceId) {
+        return group.roster()
+                .staticMember(instanceId)
+                .filter(holder -> !holder.id().equals(memberId)
+                        && holder.progress().epoch() != Progress.AWAY
+                        && !holder.details().isClassic())
+                .map(holder -> new Refusal(
+                        ErrorCode.UNRELEASED_INSTANCE_ID,
+                        "Static member %s with instance id %s cannot join the group because the instance id is owned by %s member."
+                                .formatted(memberId, instanceId, holder.id())));
+    }
+
+    // ---- staying and leaving
+
+    private Optional<Refusal> ofMember(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        var group = around.groups().find(request.groupId(), ConsumerGroup.class).orElseThrow();
+        return group.membership()
+                .checkIdentity(request.memberId(), request.instanceId())
+                .or(() -> {
+                    var member = group.roster().member(request.memberId()).orElseThrow();
+                    if (request.memberEpoch() < Progress.JOIN) {
+                        leave(group, member, request.memberEpoch(), caller, nowMs);
+                        return Optional.empty();
+                    }
+                    var claim = claim(request);
+                    return group.membership()
+                            .checkEpoch(member, claim)
+                            .or(() -> stay(group, member.id(), request, claim, caller, nowMs));
+                });
+    }
+
+    private Optional<Refusal> stay(
+            ConsumerGroup group,
+            String memberId,
+            ConsumerGroupHeartbeatRequest request,
+            Claim<Partition> claim,
+            Caller caller,
+            long nowMs) {
+        var known = group.find(memberId, request.instanceId());
+        // A join says everything anew: the member may have had a regular expression in an earlier life.
+        var details = known.filter(_ -> claim.epoch() != Progress.JOIN)
+                .map(Member::details)
+                .orElse(Subscriber.BLANK)
+                .updated(request, caller);
+        var refusal = group.checkRoom(memberId, details);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (!group.isInForce()) {
+            migration.upgrade(group, nowMs);
+        }
+        var before = known.map(Member::progress).orElseGet(Progress::none);
+        var member = group.advance(memberId, details, claim, nowMs);
+        var response = answer(group, member, needsAssignment(request, before, member.progress()), nowMs);
+        group.membership().whenWritten(member, nowMs, reply(caller, response));
+        return Optional.empty();
+    }
+
+    /// A client that may have lost an answer sends all its fields again.
+    private static boolean needsAssignment(
+            ConsumerGroupHeartbeatRequest request, Progress<Partition> before, Progress<Partition> after) {
+        var isFull = request.rebalanceTimeoutMs() != -1
+                && (request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null)
+                && request.topicPartitions() != null;
+        return isFull
+                || request.memberEpoch() != before.epoch()
+                || (!before.equals(after) && !before.assigned().equals(after.assigned()));
+    }
+
+    private static ConsumerGroupHeartbeatResponse answer(
+            ConsumerGroup group, Member<Subscriber, Partition> member, boolean withAssignment, long nowMs) {
+        var isWaiting = !group.isSettled(member)
+                || group.planner().needsResolving(member.details().regex(), nowMs);
+        var response = new ConsumerGroupHeartbeatResponse()
+                .memberId(member.id())
+                .memberEpoch(member.progress().epoch())
+                .heartbeatIntervalMs(group.membership()
+                        .pace(member, isWaiting, group.settings().heartbeatIntervalMs(), nowMs));
+        if (withAssignment) {
+            response.assignment(new ConsumerGroupHeartbeatResponse.Assignment()
+                    .topicPartitions(Partition.byTopic(
+                            member.progress().assigned().keySet(),
+                            (id, indexes) -> new ConsumerGroupHeartbeatResponse.TopicPartitions()
+                                    .topicId(id)
+                                    .partitions(indexes))));
+        }
+        return response;
+    }
+
+    private void leave(
+            ConsumerGroup group, Member<Subscriber, Partition> member, int epoch, Caller caller, long nowMs) {
+        if (epoch == Progress.AWAY) {
+            group.membership().suspend(member);
+        } else {
+            group.remove(List.of(member), nowMs);
+            migration.downgradeIfAllAreClassic(group, nowMs);
+        }
+        group.group()
+                .log()
+                .afterAll(
+                        nowMs,
+                        reply(
+                                caller,
+                                new ConsumerGroupHeartbeatResponse()
+                                        .memberId(member.id())
+                                        .memberEpoch(epoch)));
+    }
+
+    private static Claim<Partition> claim(ConsumerGroupHeartbeatRequest request) {
+        var owned = request.topicPartitions();
+        return new Claim<>(
+                request.memberEpoch(),
+                owned == null ? null : Partition.of(owned, topic -> topic.topicId(), topic -> topic.partitions()));
+    }
+
+    private Completion reply(Caller caller, ConsumerGroupHeartbeatResponse response) {
+        return (error, _) ->
+                around.effects().reply(caller.token(), error == ErrorCode.NONE ? response : refused(error));
+    }
+
+    private static ConsumerGroupHeartbeatResponse refused(ErrorCode error) {
+        return new ConsumerGroupHeartbeatResponse().errorCode(error.code());
+    }
+}

@@ -1,0 +1,165 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.classic.ClassicGroup;
+import io.highwater.broker.core.group.classic.ClassicMember;
+import io.highwater.broker.core.group.classic.ClassicProtocol;
+import io.highwater.broker.core.group.membership.Member;
+import io.highwater.broker.core.group.membership.Progress;
+import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Changes a group from one protocol to the other while its members go on working. A classic group is upgraded when
+/// the first member of the consumer protocol joins, and downgraded when the last one has gone.
+final class Migration {
+    private final ClassicProtocol classic;
+    private final Embedded embedded;
+
+    Migration(Surroundings around, ClassicProtocol classic) {
+        this.classic = classic;
+        this.embedded = new Embedded(around.topics());
+    }
+
+    // ---- upgrade
+
+    /// Fills a draft with the members that its group has now. The group does not change yet.
+    Optional<Refusal> draftUpgrade(ConsumerGroup draft) {
+        var group = draft.group();
+        if (!(group.kind() instanceof ClassicGroup old)) {
+            return Refusal.of(ErrorCode.GROUP_ID_NOT_FOUND, "Group %s is not a consumer group.".formatted(group.id()));
+        }
+        return old.isEmpty()
+                ? Optional.empty()
+                : obstacle(old, draft.settings())
+                        .or(() -> copy(old, draft.roster()))
+                        .map(reason -> new Refusal(
+                                ErrorCode.GROUP_ID_NOT_FOUND,
+                                "Cannot upgrade classic group %s to consumer group because %s."
+                                        .formatted(group.id(), reason)));
+    }
+
+    private static Optional<String> obstacle(ClassicGroup old, ConsumerSettings settings) {
+        if (!settings.migration().upgrades()) {
+            return Optional.of("online upgrade is disabled");
+        }
+        if (!old.isConsumerGroup()) {
+            return Optional.of("the group does not use the consumer embedded protocol");
+        }
+        return old.members().size() > settings.maxSize()
+                ? Optional.of("the group size exceeds the consumer group maximum size")
+                : Optional.empty();
+    }
+
+    /// Returns why the members cannot be copied.
+    private Optional<String> copy(ClassicGroup old, Roster<Subscriber, Partition> roster) {
+        var generation = old.generation();
+        var claimed = new LinkedHashMap<Member<Subscriber, Partition>, Set<Partition>>();
+        for (var one : old.members()) {
+            var protocols = new Subscriber.Classic(one.sessionTimeoutMs(), one.protocols());
+            var subscription = Embedded.subscription(protocols).orElse(null);
+            var assignment = Embedded.assignment(one.assignment()).orElse(null);
+            if (subscription == null || assignment == null) {
+                return Optional.of("the embedded consumer protocol is malformed");
+            }
+            if (assignment.userData() != null && assignment.userData().length > 0) {
+                return Optional.of("an unsupported custom assignor is in use");
+            }
+            var member = roster.put(
+                    one.id(),
+                    Subscriber.ofClassic(
+                            one.instanceId(),
+                            one.clientId(),
+                            one.clientHost(),
+                            one.rebalanceTimeoutMs(),
+                            protocols,
+                            subscription));
+            var assigned = embedded.assigned(assignment);
+            roster.setTarget(one.id(), assigned);
+            roster.setProgress(
+                    member,
+                    new Progress<>(
+                            generation,
+                            generation,
+                            Progress.State.STABLE,
+                            since(generation, assigned.stream()),
+                            new TreeMap<>()));
+            claimed.put(member, embedded.owned(subscription));
+        }
+        claimed.forEach((member, owned) -> keepUntilRevoked(roster, member, owned));
+        // In its first rebalance a group has generation 0, which as an epoch means a join.
+        roster.setEpoch(Math.max(generation, 1), 0);
+        roster.setTargetEpoch(roster.epoch(), 0);
+        return Optional.empty();
+    }
+
+    /// In the middle of a cooperative rebalance, a member still uses partitions that are in nobody's assignment.
+    private static void keepUntilRevoked(
+            Roster<Subscriber, Partition> roster, Member<Subscriber, Partition> member, Set<Partition> owned) {
+        var progress = member.progress();
+        var revoking = since(progress.epoch(), owned.stream().filter(roster::isFree));
+        if (!revoking.isEmpty()) {
+            roster.setProgress(
+                    member,
+                    new Progress<>(
+                            progress.epoch(),
+                            progress.epoch(),
+                            Progress.State.UNREVOKED,
+                            progress.assigned(),
+                            revoking));
+        }
+    }
+
+    private static SortedMap<Partition, Integer> since(int epoch, Stream<Partition> partitions) {
+        var epochs = new TreeMap<Partition, Integer>();
+        partitions.forEach(partition -> epochs.put(partition, epoch));
+        return epochs;
+    }
+
+    /// Puts a draft in force.
+    void upgrade(ConsumerGroup draft, long nowMs) {
+        var old = draft.group().as(ClassicGroup.class).orElseThrow();
+        draft.group().convert(draft);
+        classic.handOver(old);
+        draft.membership().writeAll();
+        draft.startDeadlines(nowMs);
+    }
+
+    // ---- downgrade
+
+    /// The group must not be used afterwards if it is no longer [ConsumerGroup#isInForce].
+    void downgradeIfAllAreClassic(ConsumerGroup group, long nowMs) {
+        var roster = group.roster();
+        if (group.isEmpty()
+                || group.subscriptions().classicCount() < roster.size()
+                || !group.settings().migration().downgrades()
+                || !classic.hasSeats(roster.size())) {
+            return;
+        }
+        var members = roster.members().stream().map(this::asClassic).toList();
+        // The target's epoch is the generation of all members that were up to date, so they keep their partitions.
+        classic.takeOver(group.group(), roster.targetEpoch(), members, nowMs);
+    }
+
+    private ClassicMember asClassic(Member<Subscriber, Partition> member) {
+        var details = member.details();
+        var protocols = Objects.requireNonNull(details.classic());
+        var converted = new ClassicMember(
+                member.id(),
+                details.instanceId(),
+                details.clientId(),
+                details.clientHost(),
+                details.rebalanceTimeoutMs(),
+                protocols.sessionTimeoutMs(),
+                protocols.protocols());
+        converted.assign(embedded.write(protocols, member.progress()));
+        return converted;
+    }
+}

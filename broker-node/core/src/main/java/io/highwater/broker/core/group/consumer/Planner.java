@@ -1,0 +1,208 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.assignor.Audience;
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.Member;
+import io.highwater.broker.core.group.membership.Membership;
+import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.Topic;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides when a consumer group needs a new epoch and a new target, and computes the target. All of it happens during
+/// heartbeats, so an idle group costs nothing else.
+final class Planner {
+    /// What a partition takes on the heap: in the target, with its member, and among those that are held.
+    private static final int PARTITION_BYTES = 200;
+
+    /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
+    private static final long REGEX_PATIENCE_MS = 1_000;
+
+    /// When a group that had no room for more topics tries again.
+    private static final long CRAMPED_RETRY_MS = 10_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Group group;
+    private final Roster<Subscriber, Partition> roster;
+    private final Membership<Subscriber, Partition> membership;
+    private final Subscriptions subscriptions;
+    private final ConsumerRecords records;
+    private final Surroundings around;
+    private SubscribedTopics topics = SubscribedTopics.NONE;
+    private long partitionCount;
+    private long topicsVersion = Subscriptions.OUTDATED;
+    private long lookAgainMs = NEVER;
+    private long patientSinceMs = NEVER;
+
+    Planner(
+            Group group,
+            Roster<Subscriber, Partition> roster,
+            Membership<Subscriber, Partition> membership,
+            Subscriptions subscriptions,
+            Surroundings around) {
+        this.group = group;
+        this.roster = roster;
+        this.membership = membership;
+        this.subscriptions = subscriptions;
+        this.records = new ConsumerRecords(group.id());
+        this.around = around;
+    }
+
+    // ---- the epoch
+
+    /// A member has come or changed.
+    void onChange(Subscriber before, Subscriber after, long nowMs) {
+        var hasOtherRegex = !before.regex().equals(after.regex());
+        if (hasOtherRegex) {
+            dropIfUnused(before.regex());
+        }
+        // A new regular expression counts when it is resolved.
+        if (!before.topics().equals(after.topics())
+                || (hasOtherRegex && subscriptions.isResolved(after.regex()))
+                || (!before.equals(Subscriber.BLANK) && !Objects.equals(before.assignor(), after.assignor()))) {
+            raiseEpoch(nowMs);
+        }
+    }
+
+    void raiseEpoch(long nowMs) {
+        lookAtTopics(nowMs);
+        membership.raiseEpoch(topics.hash());
+    }
+
+    private void lookAtTopics(long nowMs) {
+        topicsVersion = around.topics().version();
+        topics = SubscribedTopics.of(subscriptions.topics(), around.topics());
+        lookAgainMs = NEVER;
+        if (!around.groups().mayGrow(group, PARTITION_BYTES * (topics.partitionCount() - countedPartitions()))) {
+            topics = topics.upTo(roster.targets().values().stream().flatMap(Set::stream));
+            lookAgainMs = nowMs + CRAMPED_RETRY_MS;
+        }
+        partitionCount = topics.partitionCount();
+        group.changed();
+    }
+
+    // ---- the target
+
+    /// Follows the topics of the cluster, and computes the target if one is needed and due.
+    void plan(ConsumerSettings settings, long nowMs) {
+        if (topicsVersion != around.topics().version() || nowMs >= lookAgainMs) {
+            lookAtTopics(nowMs);
+            if (topics.hash() != roster.metadataHash()) {
+                membership.raiseEpoch(topics.hash());
+            }
+        }
+        if (roster.needsTarget() && isDue(settings, nowMs) && !waitsForRegexes(nowMs)) {
+            membership.setTargets(subscriptions.assignor(settings.assignors()).assign(audiences()), nowMs);
+            patientSinceMs = NEVER;
+        }
+    }
+
+    private boolean isDue(ConsumerSettings settings, long nowMs) {
+        // Negative if another coordinator's clock was ahead.
+        var sinceMs = nowMs - roster.assignedAtMs();
+        return sinceMs >= settings.assignmentIntervalMs()
+                || sinceMs < 0
+                || roster.targets().isEmpty();
+    }
+
+    private boolean waitsForRegexes(long nowMs) {
+        patientSinceMs = Math.min(patientSinceMs, nowMs);
+        return nowMs - patientSinceMs < REGEX_PATIENCE_MS && !subscriptions.areAllResolved();
+    }
+
+    private List<Audience> audiences() {
+        record Wish(List<String> names, String regex) {}
+        var audiences = new LinkedHashMap<Wish, Audience>();
+        for (var member : roster.members()) {
+            var details = member.details();
+            audiences
+                    .computeIfAbsent(
+                            new Wish(details.topics(), details.regex()),
+                            _ -> new Audience(() -> topicsOf(details).iterator(), new ArrayList<>()))
+                    .members()
+                    .add(new Audience.Candidate(member.id(), details.instanceId(), roster.target(member.id())));
+        }
+        return List.copyOf(audiences.values());
+    }
+
+    /// A member's part of the target. While the next target is not due, it already loses topics that it has left.
+    Set<Partition> targetOf(Member<Subscriber, Partition> member) {
+        var target = roster.target(member.id());
+        if (!roster.needsTarget() || !subscriptions.isResolved(member.details().regex())) {
+            return target;
+        }
+        var wanted = topicsOf(member.details()).map(Topic::id).collect(Collectors.toSet());
+        return target.stream()
+                .filter(partition -> wanted.contains(partition.topicId()))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<Topic> topicsOf(Subscriber member) {
+        return topics.named(Stream.concat(member.topics().stream(), subscriptions.topicsOf(member.regex()).stream()));
+    }
+
+    // ---- regular expressions
+
+    /// Whether the host should find the topics of a regular expression.
+    boolean needsResolving(String regex, long nowMs) {
+        return !regex.isEmpty()
+                && subscriptions
+                        .resolution(regex)
+                        .filter(known -> known.version() == around.topics().version() && nowMs < known.dueMs())
+                        .isEmpty();
+    }
+
+    /// Takes the topics that the host has found. If there is no room for them, those before stay.
+    void resolved(String regex, List<String> names, long version, long nowMs) {
+        var before = subscriptions.resolution(regex);
+        var after = new Subscriptions.Resolution(
+                Subscriber.sorted(names),
+                version,
+                nowMs + around.settingsOf(group.id()).regexRefreshIntervalMs());
+        if (!around.groups()
+                .mayGrow(
+                        group,
+                        after.bytes()
+                                - before.map(Subscriptions.Resolution::bytes).orElse(0L))) {
+            after = new Subscriptions.Resolution(subscriptions.topicsOf(regex), version, nowMs + CRAMPED_RETRY_MS);
+        }
+        subscriptions.setResolution(regex, after);
+        if (before.isEmpty() || !before.get().topics().equals(after.topics())) {
+            group.log().put(records.regex(regex, after.topics(), nowMs));
+            raiseEpoch(nowMs);
+        }
+    }
+
+    /// Forgets the topics of a regular expression that no member has any more.
+    void dropIfUnused(String regex) {
+        if (!subscriptions.isUsed(regex) && subscriptions.resolution(regex).isPresent()) {
+            subscriptions.setResolution(regex, null);
+            group.log().put(records.regexTombstone(regex));
+        }
+    }
+
+    // ---- memory
+
+    /// About what the subscribed topics take on the heap, whether their partitions are assigned yet or not.
+    long bytes() {
+        return PARTITION_BYTES * countedPartitions()
+                + (long) Subscriber.NAME_BYTES * topics.byName().size();
+    }
+
+    /// By how much [#bytes] would grow with a subscription to these names.
+    long growth(List<String> names) {
+        var added = SubscribedTopics.of(names.stream().filter(name -> !subscriptions.includes(name)), around.topics());
+        return PARTITION_BYTES * added.partitionCount();
+    }
+
+    private long countedPartitions() {
+        return Math.max(partitionCount, roster.unitCount());
+    }
+}

@@ -1,0 +1,57 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.state.Topic;
+import io.highwater.broker.core.group.state.Topics;
+import java.util.Collections;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The topics that a group subscribes to and that exist, as they were when the group last looked.
+record SubscribedTopics(NavigableMap<String, Topic> byName) {
+    static final SubscribedTopics NONE = new SubscribedTopics(Collections.emptyNavigableMap());
+
+    /// An odd number whose bits look random: 2^64 divided by the golden ratio.
+    private static final long MIXER = 0x9E37_79B9_7F4A_7C15L;
+
+    static SubscribedTopics of(Stream<String> names, Topics topics) {
+        var byName = new TreeMap<String, Topic>();
+        names.forEach(name -> topics.named(name).ifPresent(topic -> byName.put(name, topic)));
+        return new SubscribedTopics(byName);
+    }
+
+    /// Those among these names.
+    Stream<Topic> named(Stream<String> names) {
+        return names.map(byName::get).filter(Objects::nonNull);
+    }
+
+    long partitionCount() {
+        return byName.values().stream().mapToLong(Topic::partitionCount).sum();
+    }
+
+    /// Without the partitions that come after these.
+    SubscribedTopics upTo(Stream<Partition> partitions) {
+        var counts = partitions.collect(Collectors.toMap(Partition::topicId, one -> one.index() + 1, Math::max));
+        var fewer = new TreeMap<>(byName);
+        fewer.replaceAll((name, topic) ->
+                new Topic(name, topic.id(), Math.min(topic.partitionCount(), counts.getOrDefault(topic.id(), 0))));
+        return new SubscribedTopics(fewer);
+    }
+
+    /// Changes with the ids and partition counts; 0 without topics. It is not Apache Kafka's hash: a group that moves
+    /// between the two brokers gets one new epoch, with the same assignment.
+    long hash() {
+        long hash = 0;
+        for (var topic : byName.values()) {
+            hash = mix(mix(mix(hash, topic.id().msb()), topic.id().lsb()), topic.partitionCount());
+        }
+        return hash;
+    }
+
+    private static long mix(long hash, long value) {
+        return Long.rotateLeft((hash ^ value) * MIXER, 31);
+    }
+}

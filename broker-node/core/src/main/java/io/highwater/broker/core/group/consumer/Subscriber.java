@@ -1,0 +1,102 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.membership.Details;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.highwater.broker.protocol.message.ConsumerProtocolSubscription;
+import io.highwater.broker.protocol.message.JoinGroupRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What a consumer has said about itself.
+///
+/// @param topics   the names that it subscribes to, sorted and each once
+/// @param regex    a regular expression for more names; empty for none
+/// @param assignor the one that it asks for; null for any
+/// @param classic  null unless it speaks the classic protocol
+record Subscriber(
+        @Nullable String instanceId,
+        @Nullable String rackId,
+        String clientId,
+        String clientHost,
+        List<String> topics,
+        String regex,
+        int rebalanceTimeoutMs,
+        @Nullable String assignor,
+        @Nullable Classic classic)
+        implements Details {
+    /// Of a member that has said nothing yet.
+    static final Subscriber BLANK = new Subscriber(null, null, "", "", List.of(), "", -1, null, null);
+
+    /// What a name or a protocol takes on the heap without its characters, with its place in the group's sums.
+    static final int NAME_BYTES = 100;
+
+    /// What only a member of the classic protocol has.
+    ///
+    /// @param protocols at least one, in its order of preference
+    record Classic(int sessionTimeoutMs, List<JoinGroupRequest.JoinGroupRequestProtocol> protocols) {
+        Stream<String> names() {
+            return protocols.stream()
+                    .map(JoinGroupRequest.JoinGroupRequestProtocol::name)
+                    .distinct();
+        }
+    }
+
+    static List<String> sorted(List<String> names) {
+        return names.stream().sorted().distinct().toList();
+    }
+
+    /// Of a member of the classic protocol. Its client resolves regular expressions by itself.
+    static Subscriber ofClassic(
+            @Nullable String instanceId,
+            String clientId,
+            String clientHost,
+            int rebalanceTimeoutMs,
+            Classic classic,
+            ConsumerProtocolSubscription subscription) {
+        var rackId = subscription.rackId();
+        return new Subscriber(
+                instanceId,
+                rackId == null || rackId.isEmpty() ? null : rackId,
+                clientId,
+                clientHost,
+                sorted(subscription.topics()),
+                "",
+                rebalanceTimeoutMs,
+                null,
+                classic);
+    }
+
+    /// With what a heartbeat changes. A field that is null has not changed.
+    Subscriber updated(ConsumerGroupHeartbeatRequest request, Caller caller) {
+        var names = request.subscribedTopicNames();
+        return new Subscriber(
+                request.instanceId() == null ? instanceId : request.instanceId(),
+                request.rackId() == null ? rackId : request.rackId(),
+                caller.clientId(),
+                caller.clientHost(),
+                names == null ? topics : sorted(names),
+                Objects.requireNonNullElse(request.subscribedTopicRegex(), regex),
+                request.rebalanceTimeoutMs() == -1 ? rebalanceTimeoutMs : request.rebalanceTimeoutMs(),
+                request.serverAssignor() == null ? assignor : request.serverAssignor(),
+                null);
+    }
+
+    boolean isClassic() {
+        return classic != null;
+    }
+
+    @Override
+    public long bytes() {
+        var texts = Stream.concat(topics.stream(), Stream.of(instanceId, rackId, clientId, regex, assignor));
+        var protocols = classic == null ? List.<JoinGroupRequest.JoinGroupRequestProtocol>of() : classic.protocols;
+        return texts.filter(Objects::nonNull)
+                        .mapToLong(text -> NAME_BYTES + 2L * text.length())
+                        .sum()
+                + protocols.stream()
+                        .mapToLong(one -> NAME_BYTES + 2L * one.name().length() + one.metadata().length)
+                        .sum();
+    }
+}

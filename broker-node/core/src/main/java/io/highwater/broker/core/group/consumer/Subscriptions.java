@@ -1,0 +1,127 @@
+package io.highwater.broker.core.group.consumer;
+
+import io.highwater.broker.core.group.assignor.Assignor;
+import io.highwater.broker.core.group.membership.Census;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What the members of a group want, in sum, and the topics that their regular expressions stand for.
+final class Subscriptions implements Census<Subscriber> {
+    /// No version of the topics.
+    static final long OUTDATED = -1;
+
+    private final Map<String, Integer> names = new HashMap<>();
+    private final Map<String, Integer> regexes = new HashMap<>();
+    private final Map<String, Integer> assignorVotes = new HashMap<>();
+    private final Map<String, Integer> classicProtocols = new HashMap<>();
+    private final Map<String, Resolution> resolutions = new TreeMap<>();
+    private int classicCount;
+    private long resolvedBytes;
+
+    /// The topics of a regular expression.
+    ///
+    /// @param topics  sorted
+    /// @param version of the topics among which they were found
+    /// @param dueMs   when to look again, even if that version still holds
+    record Resolution(List<String> topics, long version, long dueMs) {
+        long bytes() {
+            return topics.stream()
+                    .mapToLong(name -> Subscriber.NAME_BYTES + 2L * name.length())
+                    .sum();
+        }
+    }
+
+    @Override
+    public void count(Subscriber member, int count) {
+        member.topics().forEach(name -> add(names, name, count));
+        if (!member.regex().isEmpty()) {
+            add(regexes, member.regex(), count);
+        }
+        if (member.assignor() != null) {
+            add(assignorVotes, member.assignor(), count);
+        }
+        if (member.classic() != null) {
+            classicCount += count;
+            member.classic().names().forEach(name -> add(classicProtocols, name, count));
+        }
+    }
+
+    private static void add(Map<String, Integer> counts, String key, int count) {
+        counts.merge(key, count, (before, more) -> before + more == 0 ? null : before + more);
+    }
+
+    // ---- topics
+
+    /// The names that any member subscribes to; some more than once.
+    Stream<String> topics() {
+        return Stream.concat(
+                names.keySet().stream(), resolutions.values().stream().flatMap(one -> one.topics.stream()));
+    }
+
+    /// The names that a regular expression stands for; none while it is not resolved.
+    List<String> topicsOf(String regex) {
+        return resolution(regex).map(Resolution::topics).orElse(List.of());
+    }
+
+    boolean includes(String topic) {
+        return names.containsKey(topic)
+                || resolutions.values().stream().anyMatch(one -> Collections.binarySearch(one.topics, topic) >= 0);
+    }
+
+    // ---- regular expressions
+
+    boolean isUsed(String regex) {
+        return regexes.containsKey(regex);
+    }
+
+    /// True also without a regular expression.
+    boolean isResolved(String regex) {
+        return regex.isEmpty() || resolutions.containsKey(regex);
+    }
+
+    boolean areAllResolved() {
+        return resolutions.keySet().containsAll(regexes.keySet());
+    }
+
+    Optional<Resolution> resolution(String regex) {
+        return Optional.ofNullable(resolutions.get(regex));
+    }
+
+    List<String> resolvedRegexes() {
+        return List.copyOf(resolutions.keySet());
+    }
+
+    /// @param resolution null to forget it
+    void setResolution(String regex, @Nullable Resolution resolution) {
+        var before = resolution == null ? resolutions.remove(regex) : resolutions.put(regex, resolution);
+        resolvedBytes += (resolution == null ? 0 : resolution.bytes()) - (before == null ? 0 : before.bytes());
+    }
+
+    /// About what the resolutions take on the heap.
+    long bytes() {
+        return resolvedBytes;
+    }
+
+    // ---- assignors and protocols
+
+    /// The one with the most votes; of several, the first that is offered.
+    Assignor assignor(List<Assignor> offered) {
+        return Collections.max(offered, Comparator.comparingInt(one -> assignorVotes.getOrDefault(one.label(), 0)));
+    }
+
+    int classicCount() {
+        return classicCount;
+    }
+
+    /// Whether all members of the classic protocol have one of these protocols. The group can then become classic.
+    boolean classicMembersShareAny(Stream<String> protocols) {
+        return protocols.anyMatch(name -> classicProtocols.getOrDefault(name, 0) == classicCount);
+    }
+}

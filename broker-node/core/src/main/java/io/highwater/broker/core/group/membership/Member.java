@@ -1,0 +1,38 @@
+package io.highwater.broker.core.group.membership;
+
+/// One member. Its [Roster] and [Membership] change it.
+public final class Member<D extends Details, U extends Comparable<U>> {
+    static final long NEVER = Long.MAX_VALUE;
+
+    private final String id;
+    D details;
+    Progress<U> progress = Progress.none();
+
+    /// Where its newest record is in the group's log. It is told nothing before that is written.
+    long position;
+
+    long sessionEndMs = NEVER;
+
+    /// By when it must have done what it was asked to.
+    long dueMs = NEVER;
+
+    /// Since when its heartbeats have found something to wait for.
+    long waitingSinceMs = NEVER;
+
+    Member(String id, D details) {
+        this.id = id;
+        this.details = details;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public D details() {
+        return details;
+    }
+
+    public Progress<U> progress() {
+        return progress;
+    }
+}

@@ -1,0 +1,287 @@
+package io.highwater.broker.core.group.membership;
+
+import io.highwater.broker.core.group.state.Completion;
+import io.highwater.broker.core.group.state.Deadline;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the members of one group through their epochs, and writes each step to the group's log.
+///
+/// 1. A change of members, subscriptions or topics raises the epoch of the group ([#raiseEpoch]).
+/// 2. The kind of group computes a target assignment for that epoch ([#setTargets]).
+/// 3. Each member goes there in steps, one for each heartbeat ([#reconcile]). The others go on working meanwhile.
+///
+/// Map of the file: who is asking; coming and going; the three steps; deadlines; answers; all records.
+///
+/// Source: KIP-848. Share groups (KIP-932) and streams groups (KIP-1071) have the same epochs and records.
+///
+/// @param <D> what a member says about itself
+/// @param <U> what is assigned
+public final class Membership<D extends Details, U extends Comparable<U>> {
+    /// Clients pause for about as long between two requests anyway.
+    private static final int SHORTEST_INTERVAL_MS = 50;
+
+    /// If all members of a group wait, it gets 2,000 heartbeats a second at most.
+    private static final int HEARTBEATS_PER_MS = 2;
+
+    /// A member that waits for a slow one asks less and less often, and loses a twentieth of that time at most.
+    private static final int WAITED_PER_INTERVAL = 20;
+
+    private final Group group;
+    private final Roster<D, U> roster;
+    private final MemberRecords<D, U> records;
+    private final Effects effects;
+
+    public Membership(Group group, Roster<D, U> roster, MemberRecords<D, U> records, Effects effects) {
+        this.group = group;
+        this.roster = roster;
+        this.records = records;
+        this.effects = effects;
+    }
+
+    // ---- who is asking
+
+    /// Checks that a member is known. A static member is known by its instance id.
+    public Optional<Refusal> checkIdentity(String memberId, @Nullable String instanceId) {
+        if (instanceId == null) {
+            return roster.member(memberId).isPresent()
+                    ? Optional.empty()
+                    : Refusal.of(
+                            ErrorCode.UNKNOWN_MEMBER_ID,
+                            "Member %s is not a member of group %s.".formatted(memberId, group.id()));
+        }
+        var holder = roster.staticMember(instanceId);
+        if (holder.isEmpty()) {
+            return Refusal.of(ErrorCode.UNKNOWN_MEMBER_ID, "Instance id %s is unknown.".formatted(instanceId));
+        }
+        return holder.get().id().equals(memberId)
+                ? Optional.empty()
+                : Refusal.of(
+                        ErrorCode.FENCED_INSTANCE_ID,
+                        "Static member %s with instance id %s was fenced by member %s."
+                                .formatted(memberId, instanceId, holder.get().id()));
+    }
+
+    /// Checks the epoch in the heartbeat of a member that does not join.
+    public Optional<Refusal> checkEpoch(Member<D, U> member, Claim<U> claim) {
+        var known = member.progress.epoch();
+        if (claim.epoch() == known || (claim.epoch() < known && member.progress.hasMissedAnswer(claim))) {
+            return Optional.empty();
+        }
+        return Refusal.of(
+                ErrorCode.FENCED_MEMBER_EPOCH,
+                "The member has a %s member epoch (%s) than the one known by the group coordinator (%s). The member must abandon all its partitions and rejoin."
+                        .formatted(claim.epoch() > known ? "greater" : "smaller", claim.epoch(), known));
+    }
+
+    // ---- coming and going
+
+    /// Adds a member or takes its new details. Under the instance id of another member, it takes that one's place.
+    public Member<D, U> put(String memberId, D details) {
+        var former = roster.staticMember(details.instanceId())
+                .filter(holder -> !holder.id().equals(memberId));
+        if (former.isPresent()) {
+            return replace(former.get(), memberId, details);
+        }
+        var known = roster.member(memberId);
+        if (known.isPresent() && known.get().details.equals(details)) {
+            return known.get();
+        }
+        var member = roster.put(memberId, details);
+        member.position = group.log().put(records.details(memberId, details));
+        return member;
+    }
+
+    private Member<D, U> replace(Member<D, U> former, String memberId, D details) {
+        var target = roster.targets().get(former.id());
+        var progress = former.progress.suspended(Progress.JOIN);
+        remove(former);
+        roster.member(memberId).ifPresent(namesake -> {
+            remove(namesake);
+            raiseEpoch(roster.metadataHash());
+        });
+        var member = put(memberId, details);
+        if (target != null) {
+            setTarget(memberId, target);
+        }
+        setProgress(member, progress);
+        return member;
+    }
+
+    /// A static member keeps its assignment until it returns or its session ends.
+    public void suspend(Member<D, U> member) {
+        setProgress(member, member.progress.suspended(Progress.AWAY));
+        excuse(member);
+    }
+
+    /// What the member held is free at once. The caller raises the epoch.
+    public void remove(Member<D, U> member) {
+        roster.remove(member);
+        effects.cancel(session(member));
+        group.log().put(records.progress(member.id(), null));
+        setTarget(member.id(), null);
+        group.log().put(records.details(member.id(), null));
+    }
+
+    // ---- the three steps
+
+    public void raiseEpoch(long metadataHash) {
+        roster.setEpoch(roster.epoch() + 1, metadataHash);
+        group.log().put(records.groupEpoch(roster.epoch(), metadataHash));
+    }
+
+    /// Takes the target for the group's epoch. Only what has changed is written.
+    ///
+    /// @param targets by member id, for all members
+    public void setTargets(Map<String, SortedSet<U>> targets, long nowMs) {
+        targets.forEach((memberId, target) -> {
+            if (!target.equals(roster.targets().get(memberId))) {
+                setTarget(memberId, target);
+            }
+        });
+        roster.setTargetEpoch(roster.epoch(), nowMs);
+        group.log().put(records.targetEpoch(roster.epoch(), nowMs));
+    }
+
+    /// Takes a member one step nearer to its target. What it must give up is due within its rebalance timeout.
+    ///
+    /// @param target its part of the target, or less
+    public void reconcile(Member<D, U> member, Set<U> target, Claim<U> claim, long nowMs) {
+        var next = member.progress.toward(roster.targetEpoch(), target, roster::isFree, claim);
+        if (!next.equals(member.progress)) {
+            setProgress(member, next);
+            excuse(member);
+            if (next.state() == Progress.State.UNREVOKED) {
+                demand(member, nowMs);
+            }
+        }
+    }
+
+    private void setTarget(String memberId, @Nullable SortedSet<U> target) {
+        roster.setTarget(memberId, target);
+        group.log().put(records.target(memberId, target));
+    }
+
+    private void setProgress(Member<D, U> member, Progress<U> progress) {
+        roster.setProgress(member, progress);
+        member.position = group.log().put(records.progress(member.id(), progress));
+    }
+
+    // ---- deadlines: one for each member, the earlier of two
+
+    /// The member has given a sign of life.
+    public void extendSession(Member<D, U> member, int timeoutMs, long nowMs) {
+        member.sessionEndMs = nowMs + timeoutMs;
+        schedule(member);
+    }
+
+    /// The member must act within its rebalance timeout, however many heartbeats it sends. An earlier demand stands.
+    public void demand(Member<D, U> member, long nowMs) {
+        member.dueMs = Math.min(member.dueMs, nowMs + member.details.rebalanceTimeoutMs());
+        schedule(member);
+    }
+
+    /// The member has done what was demanded.
+    public void excuse(Member<D, U> member) {
+        member.dueMs = Member.NEVER;
+        schedule(member);
+    }
+
+    private void schedule(Member<D, U> member) {
+        var atMs = Math.min(member.sessionEndMs, member.dueMs);
+        if (atMs != Member.NEVER) {
+            effects.schedule(session(member), atMs);
+        }
+    }
+
+    private Deadline session(Member<D, U> member) {
+        return Deadline.session(group.id(), member.id());
+    }
+
+    // ---- answers
+
+    /// When the next heartbeat is due: soon for a member that waits for something, so that it gets that without delay.
+    public int pace(Member<D, U> member, boolean isWaiting, int intervalMs, long nowMs) {
+        if (!isWaiting) {
+            member.waitingSinceMs = Member.NEVER;
+            return intervalMs;
+        }
+        member.waitingSinceMs = Math.min(member.waitingSinceMs, nowMs);
+        var shortestMs = Math.max(SHORTEST_INTERVAL_MS, roster.size() / HEARTBEATS_PER_MS);
+        return (int) Math.min(intervalMs, Math.max(shortestMs, (nowMs - member.waitingSinceMs) / WAITED_PER_INTERVAL));
+    }
+
+    /// Goes on when the member's own records are written. It does not wait for what has changed for others since.
+    public void whenWritten(Member<D, U> member, long nowMs, Completion answer) {
+        group.log().after(member.position, nowMs, answer);
+    }
+
+    /// The state that tools show.
+    public String state() {
+        if (roster.size() == 0) {
+            return "Empty";
+        }
+        if (roster.needsTarget()) {
+            return "Assigning";
+        }
+        return roster.members().stream().allMatch(member -> member.progress.hasReached(roster.targetEpoch()))
+                ? "Stable"
+                : "Reconciling";
+    }
+
+    // ---- all records
+
+    /// Writes the roster of a group that the log does not have yet.
+    public void writeAll() {
+        roster.members().forEach(member -> group.log().put(records.details(member.id(), member.details)));
+        group.log().put(records.groupEpoch(roster.epoch(), roster.metadataHash()));
+        roster.targets().forEach((memberId, target) -> group.log().put(records.target(memberId, target)));
+        group.log().put(records.targetEpoch(roster.targetEpoch(), roster.assignedAtMs()));
+        roster.members().forEach(member -> setProgress(member, member.progress));
+    }
+
+    /// The roster has been replayed. The end of a new leader's log may not be on the other replicas yet, so members are
+    /// answered only after one more record is.
+    public void onLoaded() {
+        for (var memberId : List.copyOf(roster.targets().keySet())) {
+            if (roster.member(memberId).isEmpty()) {
+                setTarget(memberId, null);
+            }
+        }
+        if (roster.size() > 0) {
+            var position = group.log().put(records.groupEpoch(roster.epoch(), roster.metadataHash()));
+            roster.members().forEach(member -> member.position = position);
+        }
+    }
+
+    /// Starts the deadlines of members that were taken over from the log or from another kind of group.
+    public void startDeadlines(ToIntFunction<D> sessionTimeoutMs, long nowMs) {
+        for (var member : roster.members()) {
+            extendSession(member, sessionTimeoutMs.applyAsInt(member.details), nowMs);
+            if (!member.progress.revoking().isEmpty()) {
+                demand(member, nowMs);
+            }
+        }
+    }
+
+    /// The tombstones of all members.
+    public List<Entry> tombstones() {
+        var tombstones = new ArrayList<Entry>();
+        for (var member : roster.members()) {
+            tombstones.add(records.progress(member.id(), null));
+            tombstones.add(records.target(member.id(), null));
+            tombstones.add(records.details(member.id(), null));
+        }
+        return tombstones;
+    }
+}

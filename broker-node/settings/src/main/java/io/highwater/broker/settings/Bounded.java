@@ -1,0 +1,13 @@
+package io.highwater.broker.settings;
+
+import java.util.Map;
+
+/// A setting of a group, with the two settings of the broker between which its value must be.
+public record Bounded(Setting<Integer> setting, Setting<Integer> least, Setting<Integer> most) {
+    /// The setting with the range that a broker gives it.
+    ///
+    /// @param broker what the broker's configuration sets
+    public Setting<Integer> at(Map<String, String> broker) {
+        return setting.limitedTo(new Limit.Range(least.in(broker), most.in(broker), least.in(broker)));
+    }
+}
