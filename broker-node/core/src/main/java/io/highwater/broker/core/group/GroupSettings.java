@@ -2,6 +2,7 @@ package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.group.classic.ClassicSettings;
 import io.highwater.broker.core.group.offset.OffsetSettings;
+
 /// Limits and delays of one coordinator.
 ///
 /// @param minSessionTimeoutMs      shortest session a member may ask for; `group.min.session.timeout.ms`
@@ -13,7 +14,6 @@ import io.highwater.broker.core.group.offset.OffsetSettings;
 /// @param offsetMetadataMaxSize    longest note beside a committed offset, in characters; `offset.metadata.max.bytes`
 /// @param offsetsRetentionMs       how long offsets outlive their last use; `offsets.retention.minutes`
 /// @param offsetsExpiryIntervalMs  how often expired offsets are looked for; `offsets.retention.check.interval.ms`
-
 public record GroupSettings(
         int minSessionTimeoutMs,
         int maxSessionTimeoutMs,

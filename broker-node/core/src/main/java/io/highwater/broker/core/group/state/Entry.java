@@ -3,11 +3,11 @@ package io.highwater.broker.core.group.state;
 import io.highwater.broker.protocol.wire.ApiMessage;
 import io.highwater.broker.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
+
 /// One record of `__consumer_offsets`.
 ///
 /// @param key   a generated `…Key` message
 /// @param value the generated `…Value` message that belongs to it, or null for a tombstone
-
 public record Entry(ApiMessage key, @Nullable Message value) {
     public static Entry tombstone(ApiMessage key) {
         return new Entry(key, null);
