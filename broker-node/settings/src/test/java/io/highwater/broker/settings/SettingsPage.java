@@ -48,7 +48,8 @@ final class SettingsPage {
     static String write() {
         var writer = new SettingsPage();
         writer.effective();
-        writer.defaultsOfTopics();
+        writer.defaults("topics", Settings.ofTopics());
+        writer.defaults("groups", Settings.ofGroups());
         writer.others(
                 "Without effect",
                 "Every value of these is accepted, so that files and scripts for Apache Kafka work, and nothing"
@@ -80,12 +81,12 @@ final class SettingsPage {
                 setting.sentence());
     }
 
-    private void defaultsOfTopics() {
-        page.append("\n## Defaults of topics\n\n");
-        page.append("A broker's default for topics that do not set the key themselves. Of several keys the first"
-                + " counts.\n\n");
+    private void defaults(String things, SettingTable table) {
+        page.append("\n## Defaults of %s\n\n".formatted(things));
+        page.append("A broker's default for " + things
+                + " that do not set the key themselves. Of several keys the first counts.\n\n");
         var rows = new ArrayList<List<String>>();
-        for (Setting<?> setting : Settings.ofTopics().all()) {
+        for (Setting<?> setting : table.all()) {
             for (Synonym synonym : setting.synonyms()) {
                 Setting<?> ofBroker = Settings.ofBrokers().find(synonym.key()).orElseThrow();
                 if (setting.effect() == Effect.FULL) {
