@@ -24,6 +24,7 @@ class ClusterSimulationTest {
     /// too.
     private static final Map<Long, String> FINDERS = Map.ofEntries(
             Map.entry(1_798_299_626_591L, "a coordinator whose log could not be read once was never loaded"),
+            Map.entry(29L, "a new leader of the quorum named the high watermark that it had at its start"),
             Map.entry(34L, "a node that was starting told a consumer with rights that it had none"),
             Map.entry(60L, "a torn partition.metadata named another topic"),
             Map.entry(146L, "a follower that had changed its log directory was dropped by its fetcher"),

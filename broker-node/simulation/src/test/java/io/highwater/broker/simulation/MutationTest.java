@@ -47,7 +47,7 @@ class MutationTest {
                         LOG + "journal/Replay.java",
                         "segment.write(entry.bytes(), entry.position());",
                         "",
-                        8),
+                        10),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/ImageFold.java",
@@ -117,7 +117,7 @@ class MutationTest {
                         CORE + "group/membership/Roster.java",
                         "return !holders.containsKey(unit);",
                         "return true;",
-                        0),
+                        8),
                 new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",

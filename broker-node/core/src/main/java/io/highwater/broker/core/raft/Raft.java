@@ -545,6 +545,14 @@ public final class Raft {
         return replica.highWatermark();
     }
 
+    /// Whether this node leads and has committed nothing in its epoch yet. Its predecessor may have known a later
+    /// [#highWatermark].
+    public boolean isNewLeader() {
+        return leadership()
+                .filter(leading -> highWatermark() <= leading.startOffset())
+                .isPresent();
+    }
+
     /// The voters, as far as the log here tells.
     public VoterSet voters() {
         return replica.voters();

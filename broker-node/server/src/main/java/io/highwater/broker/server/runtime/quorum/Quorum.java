@@ -172,7 +172,7 @@ public final class Quorum {
                 self,
                 raft.election().epoch(),
                 raft.election().leaderId(),
-                raft.highWatermark(),
+                raft.isNewLeader() ? -1 : raft.highWatermark(),
                 log.end().offset(),
                 raft.voters(),
                 raft.leadership().map(leading -> leading.replicas()).orElse(List.of()),

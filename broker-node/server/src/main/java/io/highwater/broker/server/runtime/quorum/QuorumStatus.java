@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 ///
 /// @param epoch         the newest epoch
 /// @param leaderId      its leader, where known
-/// @param highWatermark everything before it is committed
+/// @param highWatermark everything before it is committed; -1 on a new leader that does not know it yet
 /// @param nextOffset    the end of the log here
 /// @param replicas      what is known of the others; nothing unless this node leads
 /// @param nowMs         when this was so
