@@ -19,8 +19,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three nodes go from version 0.1 to this one, node by node, while producers and a group work. It needs the old jar,
-/// so it runs only when it is named: `-Dit.test=RollingUpgrade -Dreleased.jar=…/broker-server.jar`.
+/// Three nodes go from an earlier release to this one, node by node, while producers and a group work. It needs the
+/// old jar, so it runs only when it is named: `-Dit.test=RollingUpgrade -Dreleased.jar=…/broker-server.jar`.
 class RollingUpgrade {
     private static final String TOPIC = "upgraded";
 
@@ -36,7 +36,7 @@ class RollingUpgrade {
             var position = Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(7));
             admin.alterConsumerGroupOffsets("resting", position).all().get();
             assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
-                    .doesNotContainKey("transaction.version");
+                    .doesNotContainKey("group.version");
             Files.delete(jar);
             Files.createSymbolicLink(jar, Path.of(System.getProperty("broker.jar")));
 
@@ -47,7 +47,7 @@ class RollingUpgrade {
                             .get())
                     .isEqualTo(position);
             assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
-                    .containsKey("transaction.version");
+                    .containsKeys("transaction.version", "group.version");
             takesTransactions(cluster);
         }
     }
