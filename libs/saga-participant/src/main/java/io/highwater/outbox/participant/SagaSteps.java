@@ -129,11 +129,15 @@ public class SagaSteps {
                 == 1;
     }
 
+    /// The rows are there. An upsert needs no join, whose plan would depend on their number and be made for each call.
     private void store(List<Done> steps) {
         jdbc.sql("""
-            UPDATE saga_step SET reply_id = done.reply_id::uuid, reply_type = done.reply_type, reply = done.reply
+            /* pipelined */
+            INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)
+            SELECT saga_id::uuid, step, reply_id::uuid, reply_type, reply
             FROM unnest(:sagas, :steps, :ids, :types, :replies) AS done (saga_id, step, reply_id, reply_type, reply)
-            WHERE saga_step.saga_id = done.saga_id::uuid AND saga_step.step = done.step\
+            ON CONFLICT (saga_id, step) DO UPDATE
+            SET reply_id = excluded.reply_id, reply_type = excluded.reply_type, reply = excluded.reply\
             """)
                 .param("sagas", column(steps, done -> done.sagaId().toString()))
                 .param("steps", column(steps, Done::step))
