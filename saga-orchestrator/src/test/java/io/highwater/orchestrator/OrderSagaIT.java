@@ -2,7 +2,6 @@ package io.highwater.orchestrator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.inventory.StockRejected;
 import io.highwater.contracts.inventory.StockReleased;
@@ -28,11 +27,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -74,29 +75,21 @@ class OrderSagaIT {
 
     /// As it happens: the relay reads a commit from the log before others see it.
     @Test
-    void anAnswerThatIsFasterThanTheCommitOfItsSagaIsTaken() throws InterruptedException {
-        var answer = service.bean(TransactionTemplate.class).execute(_ -> {
+    void anAnswerThatIsFasterThanTheCommitOfItsSagaIsTaken() {
+        var delivery = service.bean(TransactionTemplate.class).execute(_ -> {
             var saga = service.place(order);
             var command = service.sent(order).getLast().id().toString();
-            var answering = Thread.ofVirtual()
-                    .start(() -> service.receive(
-                            "saga_replies",
-                            new StockReserved(saga, order),
-                            UUID.randomUUID().toString(),
-                            command));
-            await().until(() -> !answering.isAlive() || somebodyWaitsForALock());
-            return answering;
+            Runnable answer =
+                    () -> service.receive("saga_replies", new StockReserved(saga, order), "early-" + order, command);
+            assertThatThrownBy(CompletableFuture.runAsync(answer, Thread::startVirtualThread)::join)
+                    .as("a failure after which the listener delivers it again")
+                    .hasRootCauseInstanceOf(CannotAcquireLockException.class);
+            return answer;
         });
-        answer.join();
+
+        delivery.run();
 
         assertThat(service.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
-    }
-
-    private static boolean somebodyWaitsForALock() {
-        return service.bean(JdbcClient.class)
-                .sql("SELECT EXISTS (SELECT 1 FROM pg_locks WHERE NOT granted)")
-                .query(Boolean.class)
-                .single();
     }
 
     @Test

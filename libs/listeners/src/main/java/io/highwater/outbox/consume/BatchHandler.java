@@ -10,6 +10,7 @@ import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,18 +34,22 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// Thread-safety: any thread; the records of a partition are handled by one at a time.
 final class BatchHandler {
+    static final PreparesBatches UNPREPARED = _ -> {};
+
     private final String group;
     private final Routes routes;
     private final Surroundings surroundings;
+    private final PreparesBatches preparation;
 
     /// Handled, but not to be committed yet, because a record before them is not.
     private final Set<Position> done = ConcurrentHashMap.newKeySet();
 
     /// @param group the consumer group, under whose name the inbox remembers what was handled
-    BatchHandler(String group, Routes routes, Surroundings surroundings) {
+    BatchHandler(String group, Routes routes, Surroundings surroundings, PreparesBatches preparation) {
         this.group = group;
         this.routes = routes;
         this.surroundings = surroundings;
+        this.preparation = preparation;
     }
 
     /// What all listeners of a service share.
@@ -156,23 +161,26 @@ final class BatchHandler {
             return;
         }
         surroundings.transactions().executeWithoutResult(_ -> {
-            var unknown = surroundings
-                    .inbox()
-                    .accept(
-                            group,
-                            messages.stream()
-                                    .filter(Message::once)
-                                    .map(Message::id)
-                                    .toList());
-            BatchWriter.together(() -> {
-                for (var message : messages) {
-                    if (!message.once() || unknown.remove(message.id())) {
-                        handle(message, call);
-                    }
-                }
-            });
+            var open = withoutRepetitions(messages);
+            if (open.size() > 1) {
+                preparation.prepare(open.stream().map(Message::payload).toList());
+            }
+            BatchWriter.together(() -> open.forEach(message -> handle(message, call)));
         });
         surroundings.outages().up();
+    }
+
+    /// Notes the messages in the inbox, and leaves out those that it had.
+    private List<Message> withoutRepetitions(List<Message> messages) {
+        var ids = messages.stream().filter(Message::once).map(Message::id).toList();
+        var unknown = surroundings.inbox().accept(group, ids);
+        var open = new ArrayList<Message>();
+        for (var message : messages) {
+            if (!message.once() || unknown.remove(message.id())) {
+                open.add(message);
+            }
+        }
+        return open;
     }
 
     private Optional<Message> decode(ConsumerRecord<byte[], byte[]> record) {

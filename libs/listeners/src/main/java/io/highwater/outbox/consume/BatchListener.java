@@ -7,10 +7,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.kafka.listener.BatchListenerFailedException;
 
 /// What a container calls: has a batch handled while the consumer stays in its group, and notes whether it goes on.
-record BatchListener(BatchHandler batches, GroupMembership membership, ConsumerLag lag, Backlog backlog) {
+record BatchListener(BatchHandler batches, ConsumerLag lag, Backlog backlog) {
     void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Call call) {
         try {
-            membership.keepDuring(() -> batches.handle(records, call), consumer);
+            GroupMembership.keepDuring(() -> batches.handle(records, call), consumer);
             lag.goesOn();
             backlog.handled(records.size());
         } catch (BatchListenerFailedException e) {

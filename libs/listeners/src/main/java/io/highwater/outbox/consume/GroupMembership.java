@@ -2,20 +2,16 @@ package io.highwater.outbox.consume;
 
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a consumer in its group while a handler takes long. A consumer that does not poll for `max.poll.interval.ms`
-/// loses its partitions, and holds up every rebalance until then. So the handler works on another thread, and the
-/// consumer's own thread goes on polling, with everything paused.
+/// loses its partitions, and holds up every rebalance until then. Handlers run on the consumer's own thread, so that a
+/// quick one wakes no other. While a slow one runs, a watch thread polls in its place, with everything paused.
 ///
 /// Thread-safety: any thread.
 final class GroupMembership {
@@ -24,46 +20,66 @@ final class GroupMembership {
     /// Short for a group that waits for its members, long for handlers: nearly all are done before.
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
-    private final Executor threads;
+    /// Each consumer has a thread of its own.
+    private static final ThreadLocal<Watch> WATCH = ThreadLocal.withInitial(Watch::new);
 
-    GroupMembership(Executor threads) {
-        this.threads = threads;
-    }
+    private GroupMembership() {}
 
-    /// Returns when `work` is done. To be called by the consumer's thread.
-    void keepDuring(Runnable work, Consumer<?, ?> consumer) {
-        var task = new FutureTask<Void>(asCallable(work));
-        threads.execute(task);
+    /// Runs `work`, which must not use the consumer. To be called by the consumer's thread.
+    static void keepDuring(Runnable work, Consumer<?, ?> consumer) {
+        var watch = WATCH.get();
+        watch.lend(consumer);
         try {
-            while (!isDone(task)) {
-                pollNothing(consumer);
-            }
-        } catch (InterruptedException e) {
-            task.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while handling messages", e);
+            work.run();
+        } finally {
+            watch.takeBack();
         }
     }
 
-    private static Callable<Void> asCallable(Runnable work) {
-        return () -> {
-            work.run();
-            return null;
-        };
-    }
+    /// Its lock hands the consumer from one thread to the other. Its thread ends after a period without work.
+    private static final class Watch {
+        private @Nullable Consumer<?, ?> lent;
+        private long lastPollNs;
+        private boolean watching;
 
-    private static boolean isDone(FutureTask<?> task) throws InterruptedException {
-        try {
-            task.get(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException _) {
-            return false;
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case RuntimeException failure -> throw failure;
-                case Error error -> throw error;
-                case null, default -> throw new IllegalStateException(e);
+        synchronized void lend(Consumer<?, ?> consumer) {
+            lent = consumer;
+            lastPollNs = System.nanoTime();
+            if (!watching) {
+                // Not a virtual thread: handlers that keep all processors busy must not keep it from running.
+                Thread.ofPlatform().name("group-membership").daemon().start(this::watch);
+                watching = true;
             }
+        }
+
+        /// Waits for a poll that is under way.
+        synchronized void takeBack() {
+            lent = null;
+        }
+
+        private void watch() {
+            for (var waitNs = PERIOD.toNanos(); waitNs > 0; waitNs = pollIfDue()) {
+                LockSupport.parkNanos(waitNs);
+            }
+        }
+
+        /// Returns the time until the next poll, or 0 when none is needed.
+        private synchronized long pollIfDue() {
+            var leftNs = PERIOD.toNanos() - (System.nanoTime() - lastPollNs);
+            if (leftNs > 0) {
+                return leftNs;
+            }
+            if (lent == null) {
+                watching = false;
+                return 0;
+            }
+            try {
+                pollNothing(lent);
+            } catch (RuntimeException e) { // last line of defence: the watch goes on
+                LOG.atWarn().setCause(e).log("could not poll beside a slow handler");
+            }
+            lastPollNs = System.nanoTime();
+            return PERIOD.toNanos();
         }
     }
 

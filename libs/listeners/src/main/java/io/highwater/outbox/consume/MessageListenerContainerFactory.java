@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -35,7 +34,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
 
     private final BatchHandler.Surroundings surroundings;
-    private final GroupMembership membership;
     private final MeterRegistry meters;
     private final Backlog backlog;
     private final int concurrency;
@@ -47,8 +45,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             BatchHandler.Surroundings surroundings, MeterRegistry meters, Backlog backlog, int concurrency) {
 
         this.surroundings = surroundings;
-        this.membership = new GroupMembership(Executors.newCachedThreadPool(
-                Thread.ofPlatform().name("messages-", 0).daemon().factory()));
         this.meters = meters;
         this.backlog = backlog;
         this.concurrency = concurrency;
@@ -71,9 +67,9 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         if (routes.isEmpty()) {
             return super.createListenerContainer(endpoint);
         }
-        var listener = listener(groupOf(endpoint), routes);
         @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
         var methods = (MethodKafkaListenerEndpoint<byte[], byte[]>) endpoint;
+        var listener = listener(groupOf(endpoint), routes, preparationOf(methods.getBean()));
         methods.setMessageHandlerMethodFactory(new EnvelopeArgument(Objects.requireNonNull(application)
                 .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
                 .getMessageHandlerMethodFactory()));
@@ -91,12 +87,26 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
-        return createContainer(receiver.group(), receiver.topics(), TypedRoutes.of(receiver), receiver::handle);
+        return createContainer(
+                receiver.group(),
+                receiver.topics(),
+                TypedRoutes.of(receiver),
+                receiver::handle,
+                preparationOf(receiver));
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
             String group, Set<String> topics, Routes routes, BiConsumer<Object, Envelope> handler) {
-        var listener = listener(group, routes);
+        return createContainer(group, topics, routes, handler, BatchHandler.UNPREPARED);
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
+            String group,
+            Set<String> topics,
+            Routes routes,
+            BiConsumer<Object, Envelope> handler,
+            PreparesBatches preparation) {
+        var listener = listener(group, routes, preparation);
         var container = createContainer(topics.toArray(String[]::new));
         container.setBeanName(group);
         container.getContainerProperties().setGroupId(group);
@@ -112,8 +122,13 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return prepare(container, listener, null);
     }
 
-    private BatchListener listener(String group, Routes routes) {
-        return new BatchListener(new BatchHandler(group, routes, surroundings), membership, new ConsumerLag(), backlog);
+    private BatchListener listener(String group, Routes routes, PreparesBatches preparation) {
+        return new BatchListener(
+                new BatchHandler(group, routes, surroundings, preparation), new ConsumerLag(), backlog);
+    }
+
+    private static PreparesBatches preparationOf(@Nullable Object listener) {
+        return listener instanceof PreparesBatches prepares ? prepares : BatchHandler.UNPREPARED;
     }
 
     private String groupOf(KafkaListenerEndpoint endpoint) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.TestApplication;
@@ -129,6 +130,41 @@ class BatchesIT {
     }
 
     @Test
+    void aListenerPreparesABatchInItsTransaction() {
+        var seen = new CopyOnWriteArrayList<Object>();
+        var sameTransaction = ConcurrentHashMap.<String>newKeySet();
+        java.util.function.Consumer<Object> see = what -> {
+            sameTransaction.add(jdbc.sql("SELECT pg_current_xact_id()::text")
+                    .query(String.class)
+                    .single());
+            AfterCommit.run(() -> seen.add(what));
+        };
+        send(0, 2, 1);
+        var member = containers.createContainer(new Preparing(topic, Set.of(topic), Set.of(Note.class), see));
+        members.add(member);
+
+        member.start();
+
+        await().atMost(PATIENCE).until(() -> seen.size() == 3);
+        assertThat(seen).containsExactly(List.of(new Note("0:0"), new Note("0:1")), new Note("0:0"), new Note("0:1"));
+        assertThat(sameTransaction).hasSize(1);
+    }
+
+    private record Preparing(
+            String group, Set<String> topics, Set<Class<?>> messages, java.util.function.Consumer<Object> see)
+            implements Receiver, PreparesBatches {
+        @Override
+        public void prepare(List<Object> batch) {
+            see.accept(batch);
+        }
+
+        @Override
+        public void handle(Object message, Envelope envelope) {
+            see.accept(message);
+        }
+    }
+
+    @Test
     void oneThatFailsHoldsUpOnlyItsKey() {
         var attempts = new AtomicInteger();
         send(0, 30, 3);
@@ -205,7 +241,8 @@ class BatchesIT {
                         new TransactionTemplate(transactions),
                         new OutageLog("database"),
                         ObservationRegistry.NOOP,
-                        new LogKeys(List.of(), "correlationId")));
+                        new LogKeys(List.of(), "correlationId")),
+                BatchHandler.UNPREPARED);
         BatchHandler.Call call = (record, _, _) -> {
             if (record.offset() == 1) {
                 throw new IllegalStateException("no good");
