@@ -2,6 +2,8 @@ package io.highwater.inventory.stock;
 
 import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Lock;
@@ -25,6 +27,10 @@ public interface Reservations extends Repository<Reservation, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT r FROM Reservation r WHERE r.orderId = :orderId")
     Optional<Reservation> findWrittenForUpdate(UUID orderId);
+
+    /// Those that exist, locked in the order of their orders' ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Reservation> findByOrderIdInOrderByOrderId(Collection<UUID> orderIds);
 
     /// Also finds one that this transaction has added.
     @Lock(LockModeType.PESSIMISTIC_WRITE)

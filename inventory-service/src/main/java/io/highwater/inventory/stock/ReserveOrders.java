@@ -12,13 +12,16 @@ import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.participant.SagaSteps;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjIntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Use cases of an order's sagas: set stock aside, give it back, let it go, take it back.
@@ -38,6 +41,20 @@ public class ReserveOrders {
         this.steps = steps;
         this.outbox = outbox;
         this.clock = clock;
+    }
+
+    /// For a transaction that goes on to handle several orders: locks all that they need, in the order that every
+    /// transaction keeps. Locked order by order, two such transactions could wait for each other.
+    ///
+    /// @param reserved orders whose reservations will change
+    /// @param wanted   items that will be reserved
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void lock(Set<UUID> reserved, Set<String> wanted) {
+        var skus = new HashSet<>(wanted);
+        for (var reservation : reservations.findByOrderIdInOrderByOrderId(reserved)) {
+            skus.addAll(reservation.quantities().keySet());
+        }
+        warehouse.findForUpdate(skus);
     }
 
     /// All of the demand, or nothing; nothing either when it was released before it arrived.

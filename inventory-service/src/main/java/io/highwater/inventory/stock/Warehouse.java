@@ -19,7 +19,8 @@ public interface Warehouse extends Repository<Stock, String> {
     List<Stock> findBySkuGreaterThanOrderBySku(String after, Limit limit);
 
     /// Reads items for changing: no other transaction changes them until this one ends. Unknown ones are left out.
-    /// All transactions lock in the same order, so that none waits for another one in a circle.
+    /// They are locked in the order of their names. Against deadlocks, a transaction's first call names all that it
+    /// will change, as `ReserveOrders.lock` does for a batch.
     @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT s FROM Stock s WHERE s.sku IN :skus ORDER BY s.sku")

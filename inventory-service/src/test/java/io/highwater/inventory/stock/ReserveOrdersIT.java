@@ -3,17 +3,25 @@ package io.highwater.inventory.stock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.highwater.contracts.inventory.ReserveStock;
+import io.highwater.contracts.inventory.StockLine;
+import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.persistence.OldReservations;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
+import io.highwater.testing.sql.Trips;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +70,17 @@ class ReserveOrdersIT {
 
         assertStock(10, 3, 0);
         assertThat(replies()).containsExactly("StockReserved.v1");
+    }
+
+    @Test
+    void anOrderTakesEightRoundTrips(@Autowired MeterRegistry meters) {
+        countStock.handle(sku, 1000);
+
+        new Trips(8, 2).assertTakenBy(meters, () -> {
+            var id = UUID.randomUUID();
+            orders.reserve(id, id, demand(1)); // step, reservation, stock, commit
+            orders.ship(id); // reservation, its lines, stock, commit
+        });
     }
 
     @Test
@@ -256,6 +275,40 @@ class ReserveOrdersIT {
                     .containsOnly("StockReserved.v1");
         }
         assertThat(stock().reserved()).isEqualTo(40);
+    }
+
+    @Test
+    void batchesWhoseOrdersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener) throws Exception {
+        var other = "other-" + sku;
+        countStock.handle(sku, 1000);
+        countStock.handle(other, 1000);
+
+        try (var threads = TestDatabase.rivals()) {
+            List<Callable<Object>> batches = IntStream.range(0, 24)
+                    .mapToObj(i ->
+                            i % 2 == 0 ? shipAndReserve(listener, sku, other) : shipAndReserve(listener, other, sku))
+                    .map(Executors::callable)
+                    .toList();
+
+            for (var batch : threads.invokeAll(batches)) {
+                batch.get();
+            }
+        }
+        assertStock(988, 12, 12);
+    }
+
+    /// A batch of two messages, as the listener handles it.
+    private Runnable shipAndReserve(PreparesBatches listener, String shipped, String wanted) {
+        var old = UUID.randomUUID();
+        var next = UUID.randomUUID();
+        orders.reserve(old, old, new Demand(Map.of(shipped, 1)));
+        return () -> transactions.executeWithoutResult(_ -> {
+            listener.prepare(List.of(
+                    new OrderShipped(old, "bob", "T1", Instant.now()),
+                    new ReserveStock(next, next, List.of(new StockLine(wanted, 1)))));
+            orders.ship(old);
+            orders.reserve(next, next, new Demand(Map.of(wanted, 1)));
+        });
     }
 
     @Test

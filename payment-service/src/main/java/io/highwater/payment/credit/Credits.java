@@ -2,6 +2,8 @@ package io.highwater.payment.credit;
 
 import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Modifying;
@@ -26,8 +28,13 @@ public interface Credits extends Repository<Credit, String> {
     @Query("SELECT c FROM Credit c WHERE c.userId = :userId")
     Optional<Credit> findForUpdate(String userId);
 
+    /// Those that exist, locked in the order of their customers' ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Credit> findByUserIdInOrderByUserId(Collection<String> userIds);
+
     @Modifying
     @Query(nativeQuery = true, value = """
+        /* pipelined */
         INSERT INTO customer (user_id, limit_cents) VALUES (:userId, :limitCents) ON CONFLICT DO NOTHING\
         """)
     void createUnlessThere(String userId, long limitCents);

@@ -14,11 +14,14 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.payment.credit.Payment.State;
 import java.time.Clock;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Use cases of an order's sagas: hold its amount, take it, let it go, pay it back.
@@ -41,6 +44,18 @@ public class PayOrders {
         this.outbox = outbox;
         this.settings = settings;
         this.clock = clock;
+    }
+
+    /// For a transaction that goes on to handle several orders: locks all that they need, in the order that every
+    /// transaction keeps. Locked order by order, two such transactions could wait for each other.
+    ///
+    /// @param orderIds orders whose payments will change
+    /// @param payers   customers whose new orders will be authorized. One who has no credit yet is not locked
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void lock(Set<UUID> orderIds, Set<String> payers) {
+        var userIds = new HashSet<>(payers);
+        payments.findByOrderIdInOrderByOrderId(orderIds).forEach(payment -> userIds.add(payment.userId()));
+        credits.findByUserIdInOrderByUserId(userIds);
     }
 
     /// Holds the amount if the credit covers it; not if it was voided before it arrived.

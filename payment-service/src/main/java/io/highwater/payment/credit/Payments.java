@@ -2,6 +2,8 @@ package io.highwater.payment.credit;
 
 import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Lock;
@@ -25,6 +27,10 @@ public interface Payments extends Repository<Payment, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT p FROM Payment p WHERE p.orderId = :orderId")
     Optional<Payment> findWrittenForUpdate(UUID orderId);
+
+    /// Those that exist, locked in the order of their orders' ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Payment> findByOrderIdInOrderByOrderId(Collection<UUID> orderIds);
 
     /// Also finds one that this transaction has added.
     @Lock(LockModeType.PESSIMISTIC_WRITE)

@@ -2,22 +2,30 @@ package io.highwater.payment.credit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.contracts.payments.AuthorizePayment;
+import io.highwater.contracts.payments.CapturePayment;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.payment.credit.persistence.OldPayments;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
+import io.highwater.testing.sql.Trips;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -67,6 +75,47 @@ class PayOrdersIT {
     }
 
     @Test
+    void theOrderOfANewCustomerTakesNineRoundTrips(@Autowired MeterRegistry meters) {
+        new Trips(9, 2).assertTakenBy(meters, () -> {
+            var id = UUID.randomUUID();
+            orders.authorize(id, id, "new-" + id, 1); // step, payment, credit, the new credit, commit
+            orders.capture(id, id); // step, payment, credit, commit
+        });
+    }
+
+    @Test
+    void statementsKeepTheirPlans() {
+        for (var i = 0; i < 15; i++) {
+            var id = UUID.randomUUID();
+            orders.authorize(id, id, user, 1);
+            orders.capture(id, id);
+        }
+
+        // This thread gets the same connection each time. PostgreSQL plans five times before it decides.
+        var statements = jdbc.sql("SELECT statement FROM pg_prepared_statements WHERE generic_plans > 0")
+                .query(String.class)
+                .list();
+        assertThat(String.join("\n", statements))
+                .contains(
+                        "INSERT INTO outbox_event",
+                        "INSERT INTO saga_step (saga_id, step)",
+                        "excluded.reply",
+                        "update customer");
+    }
+
+    @Test
+    void aWriteThatFailsWithTheCommitIsTranslatedAndLeavesNothing() {
+        orders.authorize(saga, order, user, 1);
+        var second = UUID.randomUUID();
+
+        assertThatThrownBy(() -> orders.authorize(second, order, user, 1))
+                .isInstanceOf(DataIntegrityViolationException.class);
+
+        assertCredit(1000, 1, 0);
+        assertThat(payments.findById(second)).isEmpty();
+    }
+
+    @Test
     void ordersOfABatchShareTheirStatements() {
         var statements = Statements.of(() -> transactions.executeWithoutResult(_ -> BatchWriter.together(() ->
                 IntStream.range(0, 5).forEach(_ -> orders.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 1)))));
@@ -84,6 +133,39 @@ class PayOrdersIT {
         assertThat(Statements.of(() -> orders.capture(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> orders.refund(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> orders.cancel(other, other))).hasSize(8);
+    }
+
+    @Test
+    void batchesWhoseCustomersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener)
+            throws Exception {
+        var other = "other-" + user;
+        setLimit.handle(other, 1000);
+
+        try (var threads = TestDatabase.rivals()) {
+            List<Callable<Object>> batches = IntStream.range(0, 24)
+                    .mapToObj(i -> i % 2 == 0
+                            ? captureAndAuthorize(listener, user, other)
+                            : captureAndAuthorize(listener, other, user))
+                    .map(Executors::callable)
+                    .toList();
+
+            for (var batch : threads.invokeAll(batches)) {
+                batch.get();
+            }
+        }
+        assertCredit(1000, 12, 12);
+    }
+
+    /// A batch of two messages, as the listener handles it.
+    private Runnable captureAndAuthorize(PreparesBatches listener, String first, String second) {
+        var old = UUID.randomUUID();
+        var next = UUID.randomUUID();
+        orders.authorize(old, old, first, 1);
+        return () -> transactions.executeWithoutResult(_ -> {
+            listener.prepare(List.of(new CapturePayment(old, old), new AuthorizePayment(next, next, second, 1)));
+            orders.capture(old, old);
+            orders.authorize(next, next, second, 1);
+        });
     }
 
     @Test

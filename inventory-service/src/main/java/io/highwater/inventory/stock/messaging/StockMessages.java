@@ -11,6 +11,10 @@ import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.Demand;
 import io.highwater.inventory.stock.ReserveOrders;
 import io.highwater.outbox.consume.EveryDelivery;
+import io.highwater.outbox.consume.PreparesBatches;
+import java.util.HashSet;
+import java.util.List;
+import java.util.UUID;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -20,11 +24,27 @@ import org.springframework.stereotype.Component;
 @KafkaListener(
         groupId = "inventory-service",
         topics = {Topics.INVENTORY_COMMANDS, Topics.ORDERS_EVENTS})
-class StockMessages {
+class StockMessages implements PreparesBatches {
     private final ReserveOrders orders;
 
     StockMessages(ReserveOrders orders) {
         this.orders = orders;
+    }
+
+    @Override
+    public void prepare(List<Object> messages) {
+        var reserved = new HashSet<UUID>();
+        var wanted = new HashSet<String>();
+        for (var message : messages) {
+            switch (message) {
+                case ReserveStock command -> command.lines().forEach(line -> wanted.add(line.sku()));
+                case ReleaseStock command -> reserved.add(command.orderId());
+                case ReturnStock command -> reserved.add(command.orderId());
+                case OrderShipped event -> reserved.add(event.orderId());
+                default -> throw new IllegalArgumentException("no handler takes " + message.getClass());
+            }
+        }
+        orders.lock(reserved, wanted);
     }
 
     @KafkaHandler
