@@ -18,6 +18,8 @@ import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
+import io.highwater.testing.sql.Trips;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -70,6 +72,16 @@ class OrderCommandsIT {
 
         awaitStatus(OrderStatus.SHIPPED);
         assertThat(events()).containsExactly("OrderPlaced.v1", "OrderConfirmed.v1", "OrderShipped.v1");
+    }
+
+    @Test
+    void anOrderTakesTenRoundTrips(@Autowired ChangeOrder change, @Autowired MeterRegistry meters) {
+        new Trips(10, 3).assertTakenBy(meters, () -> {
+            var order = UUID.randomUUID();
+            placeOrder.handle(order, "bob", List.of(new PlaceOrder.Item("book", 1))); // prices, commit
+            change.confirm(order); // order, lines, history, commit
+            change.ship(order);
+        });
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.payments.PaymentAuthorized;
 import io.highwater.testing.sql.Statements;
+import io.highwater.testing.sql.Trips;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -79,17 +81,23 @@ class SharedDatabaseIT {
     }
 
     @Test
+    void aMessageTakesThreeRoundTrips() {
+        // Twice inbox, saga and commit. In between, the test asks for the saga's id.
+        new Trips(3 + 1 + 3, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
+            var placed = UUID.randomUUID();
+            first.receiveTogether("saga_replies", new StockReserved(first.place(placed), placed));
+        });
+    }
+
+    @Test
     void aBatchOfRepliesReadsEachSagaAndWritesEachTableOnce() {
         var replies = Stream.generate(UUID::randomUUID)
                 .limit(3)
                 .map(it -> new StockReserved(first.place(it), it))
                 .toArray();
 
-        // Only a handler thread that starts during the recording is recorded.
-        try (var fresh = SagaService.start(CLOCK)) {
-            assertThat(Statements.of(() -> fresh.receiveTogether("saga_replies", replies)))
-                    .hasSize(3 + 4); // inbox, sagas, timeline, outbox
-        }
+        assertThat(Statements.of(() -> first.receiveTogether("saga_replies", replies)))
+                .hasSize(3 + 4); // inbox, sagas, timeline, outbox
     }
 
     @Test

@@ -42,7 +42,10 @@ public class IdempotencyKeys {
             return answerTo(request);
         }
         var answer = action.get();
-        jdbc.sql("UPDATE idempotency_key SET response = :response WHERE key = :key AND user_id = :userId")
+        jdbc.sql("""
+            /* pipelined */
+            UPDATE idempotency_key SET response = :response WHERE key = :key AND user_id = :userId\
+            """)
                 .param("response", answer)
                 .param("key", key)
                 .param("userId", userId)
