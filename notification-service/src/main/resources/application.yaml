@@ -1,5 +1,7 @@
 highwater:
   database: notifications
+  jdbc:
+    pipeline: true
   rest:
     customer-routes: GET /notifications, /users/*/preferences
     # Twilio signs its reports, and the controller checks that.
@@ -12,7 +14,7 @@ highwater:
       dead-letter-worker: {name: notification-dead-letter-worker, port: 8086, calls-per-second: 20}
     guard:
       # Retries use a lower rate: they are not urgent, and the provider may just be recovering.
-      calls-per-second: ${highwater.notification.modes.${highwater.notification.mode}.calls-per-second}
+      default-calls-per-second: ${highwater.notification.modes.${highwater.notification.mode}.calls-per-second}
     channels:
       faults:
         # Demo user dave: the first two attempts of each message fail.
@@ -25,6 +27,8 @@ spring:
     properties:
       # The validator is for requests. Entities keep their own rules.
       jakarta.persistence.validation.mode: none
+      # The driver sends a query with an untyped time by itself, and not with the writes before it.
+      hibernate.type.preferred_instant_jdbc_type: TIMESTAMP_WITH_TIMEZONE
   datasource:
     hikari:
       # PostgreSQL takes longer to plan the query for due deliveries than to run it, so it plans once per connection.

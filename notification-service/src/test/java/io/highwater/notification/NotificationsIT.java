@@ -10,6 +10,8 @@ import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DeliveryViews.Filter;
 import io.highwater.testing.sql.Statements;
+import io.highwater.testing.sql.Trips;
+import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -245,7 +248,35 @@ class NotificationsIT {
         prefersSms();
         Runnable batch = () -> IntStream.range(0, 5).forEach(_ -> processes.hear(confirmed(user)));
 
-        assertThat(Statements.of(() -> processes.inTransaction(batch))).hasSize(5 + 1);
+        assertThat(Statements.of(() -> processes.inTransaction(batch)))
+                .filteredOn(sql -> sql.startsWith("insert into delivery "))
+                .hasSize(1);
+    }
+
+    /// The messages of an event share them. The listener adds a round trip for the inbox.
+    @Test
+    void anEventTakesTwoTransactions() {
+        var meters = processes.meters();
+        DoubleSupplier sent = () -> meters.find("notification.attempts").tag("outcome", "SENT").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+        Runnable notify = () -> {
+            var before = sent.getAsDouble();
+            processes.hear(confirmed(user));
+            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
+        };
+
+        // Earlier deliveries, what is due, commit; the leases, what is due, commit.
+        new Trips(6, 2).assertTakenBy(meters, notify);
+    }
+
+    @Test
+    void aStandInHasNoRateLimit() {
+        assertThat(processes
+                        .get("/actuator/health")
+                        .at("/components/providers/details/PUSH/callsLeftThisSecond")
+                        .asInt())
+                .isGreaterThan(100_000);
     }
 
     @Test

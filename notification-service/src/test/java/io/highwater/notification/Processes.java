@@ -14,6 +14,7 @@ import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.Redis;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.TestServer;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.persistence.EntityManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +77,8 @@ final class Processes implements AutoCloseable {
                         "--highwater.redis.port=" + redisPort,
                         "--highwater.notification.delivery.backoff-base=50ms",
                         "--highwater.notification.delivery.backoff-max=200ms",
-                        "--highwater.notification.delivery.poll=50ms",
+                        // The worker keeps its own pace, so that its looks fall between the events that a test counts.
+                        "--highwater.notification.delivery.poll=" + (mode.equals("worker") ? "500ms" : "50ms"),
                         "--highwater.notification.delivery.lost-scan=100ms",
                         "--highwater.notification.guard.time-limit=2s",
                         "--highwater.notification.guard.minimum-calls=1000",
@@ -113,9 +115,10 @@ final class Processes implements AutoCloseable {
         inTransaction(() -> worker.getBean(NotifyUser.class).handle(event, envelope));
     }
 
-    /// Lets the SQL of a test see what its transaction has done.
+    /// Lets the SQL of a test see what its transaction has done, and the transaction what that SQL does.
     void flush() {
         worker.getBean(EntityManager.class).flush();
+        worker.getBean(EntityManager.class).clear();
     }
 
     /// Runs `work` in one transaction of the worker, or in the surrounding one.
@@ -160,6 +163,10 @@ final class Processes implements AutoCloseable {
 
     DeliveryViews views() {
         return worker.getBean(DeliveryViews.class);
+    }
+
+    MeterRegistry meters() {
+        return worker.getBean(MeterRegistry.class);
     }
 
     SentMessages sentMessages() {

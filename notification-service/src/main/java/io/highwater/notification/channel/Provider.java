@@ -31,6 +31,11 @@ public interface Provider {
         return Duration.ZERO;
     }
 
+    /// Whether it takes only so many calls a second.
+    default boolean hasRateLimit() {
+        return true;
+    }
+
     /// How long a call may take, where the provider's rules allow more than the usual time limit.
     default Duration longestCall() {
         return Duration.ZERO;

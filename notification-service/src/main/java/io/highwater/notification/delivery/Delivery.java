@@ -161,6 +161,9 @@ public class Delivery extends Aggregate<UUID> {
     }
 
     private void note(Outcome outcome, String cause, Instant now) {
+        if (attempts == 0) {
+            history = new LinkedHashSet<>(); // JPA would read the stored set, which is empty, before it adds to it.
+        }
         attempts++;
         inDoubt = outcome == Outcome.UNKNOWN;
         history.add(new Attempt(attempts, now, outcome, cause));

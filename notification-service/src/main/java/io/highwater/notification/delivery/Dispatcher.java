@@ -2,6 +2,7 @@ package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.Providers;
+import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
@@ -12,28 +13,30 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Keeps the channels moving, turn by turn: leases as much as their guards have room for, and attempts each delivery
 /// on a virtual thread of its own. Channels do not wait for each other, nor users for each other; a user's deliveries
 /// come one at a time, because only the oldest can be leased. What attempts did is stored with the next turn, all of
 /// it at once.
 ///
-/// Thread-safety: all methods from any thread; one thread takes the turns.
+/// A transaction that makes deliveries also leases them, unless a turn is being taken. So a message takes two
+/// transactions, and shares them with the messages beside it.
+///
+/// Thread-safety: all methods from any thread; one at a time leases.
 class Dispatcher implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -48,9 +51,11 @@ class Dispatcher implements SmartLifecycle {
     private final DeliverySettings settings;
     private final Clock clock;
     private final OutageLog outages;
-    private final Semaphore news = new Semaphore(0);
-    private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
-    private final Map<Channel, Integer> underWay = new ConcurrentHashMap<>();
+    private final UnderWay underWay = new UnderWay();
+
+    /// Held from the look at the rooms until the attempts have begun.
+    private final ReentrantLock leasing = new ReentrantLock();
+
     private volatile ExecutorService attempts = newThreads();
     private volatile boolean running;
 
@@ -92,8 +97,11 @@ class Dispatcher implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        attempts.shutdown();
         try {
+            if (leasing.tryLock(1, TimeUnit.SECONDS)) { // What is being leased just now is still attempted.
+                leasing.unlock();
+            }
+            attempts.shutdown();
             if (!attempts.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 attempts.shutdownNow();
             }
@@ -101,7 +109,7 @@ class Dispatcher implements SmartLifecycle {
             attempts.shutdownNow();
             Thread.currentThread().interrupt();
         }
-        news.release();
+        underWay.askForTurn();
     }
 
     @Override
@@ -109,31 +117,54 @@ class Dispatcher implements SmartLifecycle {
         return running;
     }
 
-    @TransactionalEventListener(phase = TransactionPhase.AFTER_COMMIT)
+    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
     void on(DeliveryDue due) {
-        news.release();
+        if (leasing.isHeldByCurrentThread()) {
+            return; // An earlier event of this transaction has leased for all.
+        }
+        if (leasing.tryLock()) {
+            leaseWithThisTransaction();
+        } else {
+            AfterCommit.run(underWay::askForTurn);
+        }
+    }
+
+    private void leaseWithThisTransaction() {
+        var leased = new ArrayList<Delivery>();
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                try {
+                    if (status == STATUS_COMMITTED) {
+                        leased.forEach(Dispatcher.this::attempt);
+                    }
+                } finally {
+                    leasing.unlock();
+                }
+            }
+        });
+        leased.addAll(turns.handle(line, List.of(), rooms()).leased());
     }
 
     private void loop() {
         var open = new ArrayList<Outcome>();
+        var patience = Duration.ZERO;
         try {
             while (running || !attempts.isTerminated()) {
-                outcomes.drainTo(open);
-                if (!takeTurn(open)) {
-                    await(settings.poll());
-                }
+                open.addAll(underWay.awaitTurn(patience));
+                patience = takeTurn(open) ? settings.poll() : Duration.ZERO;
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /// Removes from `open` what needs no further turn. Returns whether more may be waiting.
+    /// Removes from `open` what needs no further turn. Returns false when the turn has failed.
     private boolean takeTurn(List<Outcome> open) throws InterruptedException {
         try {
-            var leased = takeTurn(open, rooms());
+            storeAndLease(open);
             open.clear();
-            return leased > 0;
+            return true;
         } catch (RuntimeException e) { // last line of defence: the database may be down, and comes back
             tell(e);
             if (Failure.of(e) == Failure.DEFECT) {
@@ -141,18 +172,26 @@ class Dispatcher implements SmartLifecycle {
             }
             open.removeIf(this::isGivenUp);
             Thread.sleep(AFTER_FAILURE);
-            return true;
+            return false;
         }
     }
 
-    private int takeTurn(Collection<Outcome> settled, Map<Channel, Integer> rooms) {
+    private void storeAndLease(Collection<Outcome> settled) {
+        leasing.lock();
+        try {
+            takeTurn(settled, rooms());
+        } finally {
+            leasing.unlock();
+        }
+    }
+
+    private void takeTurn(Collection<Outcome> settled, Map<Channel, Integer> rooms) {
         var turn = turns.handle(line, settled, rooms);
         outages.up();
         for (var outcome : settled) {
             outcome.stored().complete(Optional.ofNullable(turn.stored().get(outcome.deliveryId())));
         }
         turn.leased().forEach(this::attempt);
-        return turn.leased().size();
     }
 
     /// One that cannot be stored must not keep the others from it.
@@ -178,7 +217,7 @@ class Dispatcher implements SmartLifecycle {
     private Map<Channel, Integer> rooms() {
         var rooms = new EnumMap<Channel, Integer>(Channel.class);
         for (var channel : running ? Channel.values() : new Channel[0]) {
-            var room = providers.room(channel) - underWay.getOrDefault(channel, 0);
+            var room = providers.room(channel) - underWay.on(channel);
             if (room > 0) {
                 rooms.put(channel, room);
             }
@@ -187,21 +226,20 @@ class Dispatcher implements SmartLifecycle {
     }
 
     private void attempt(Delivery leased) {
-        underWay.merge(leased.notice().channel(), 1, Integer::sum);
+        underWay.begin(leased.notice().channel());
         attempts.execute(() -> scope.run(leased.notice(), () -> log.tell(leased, storing(leased))));
     }
 
     /// Also the end of an attempt that broke off: its lease runs out, and it counts as cut off.
     private Future<Optional<Delivery>> storing(Delivery leased) {
+        var outcome = Optional.<Outcome>empty();
         try {
-            var outcome = new Outcome(leased, sender.handle(leased));
-            outcomes.add(outcome);
-            return outcome.stored();
+            outcome = Optional.of(new Outcome(leased, sender.handle(leased)));
+            return outcome.get().stored();
         } catch (RuntimeException e) { // last line of defence
             return CompletableFuture.failedFuture(e);
         } finally {
-            underWay.merge(leased.notice().channel(), -1, Integer::sum);
-            news.release();
+            underWay.end(leased.notice().channel(), outcome);
         }
     }
 
@@ -210,12 +248,6 @@ class Dispatcher implements SmartLifecycle {
             outages.down(String.valueOf(e.getMessage()));
         } else {
             LOG.atError().setCause(e).log("could not store outcomes or lease deliveries");
-        }
-    }
-
-    private void await(Duration timeout) throws InterruptedException {
-        if (news.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            news.drainPermits();
         }
     }
 }

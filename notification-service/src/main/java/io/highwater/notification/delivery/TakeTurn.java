@@ -1,6 +1,7 @@
 package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.Channel;
+import io.highwater.notification.channel.ProviderRecords;
 import io.highwater.notification.channel.Providers;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +22,7 @@ public class TakeTurn {
     private final Deliveries deliveries;
     private final Consequences consequences;
     private final Providers providers;
+    private final ProviderRecords records;
     private final DeliverySettings settings;
     private final Clock clock;
 
@@ -28,11 +30,13 @@ public class TakeTurn {
             Deliveries deliveries,
             Consequences consequences,
             Providers providers,
+            ProviderRecords records,
             DeliverySettings settings,
             Clock clock) {
         this.deliveries = deliveries;
         this.consequences = consequences;
         this.providers = providers;
+        this.records = records;
         this.settings = settings;
         this.clock = clock;
     }
@@ -63,6 +67,7 @@ public class TakeTurn {
                 stored.put(delivery.getId(), delivery);
             }
         }
+        records.store();
         return stored;
     }
 

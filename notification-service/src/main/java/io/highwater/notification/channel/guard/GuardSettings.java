@@ -1,13 +1,17 @@
 package io.highwater.notification.channel.guard;
 
+import io.highwater.notification.channel.Provider;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Limits towards each provider, under `highwater.notification.guard`.
 ///
 /// @param concurrentCalls     calls under way per provider
-/// @param callsPerSecond      new calls per provider and second
+/// @param callsPerSecond      new calls per provider and second, stand-ins included
+/// @param defaultCallsPerSecond the same without that setting, for real providers only
 /// @param timeLimit           a call without an answer for so long has an unknown outcome
 /// @param failureRatePercent  share of failed calls at which the circuit opens
 /// @param minimumCalls        calls that are seen before the circuit may open
@@ -15,8 +19,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("highwater.notification.guard")
 public record GuardSettings(
         @DefaultValue("8") int concurrentCalls,
-        @DefaultValue("100") int callsPerSecond,
+        @Nullable Integer callsPerSecond,
+        @DefaultValue("100") int defaultCallsPerSecond,
         @DefaultValue("5s") Duration timeLimit,
         @DefaultValue("60") int failureRatePercent,
         @DefaultValue("10") int minimumCalls,
-        @DefaultValue("3s") Duration openFor) {}
+        @DefaultValue("3s") Duration openFor) {
+    /// More than any process makes.
+    private static final int NO_LIMIT = 1_000_000;
+
+    int callsPerSecondOf(Provider provider) {
+        return Objects.requireNonNullElse(callsPerSecond, provider.hasRateLimit() ? defaultCallsPerSecond : NO_LIMIT);
+    }
+}

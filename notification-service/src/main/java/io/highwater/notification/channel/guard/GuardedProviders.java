@@ -45,7 +45,7 @@ class GuardedProviders implements Providers, AutoCloseable {
 
     GuardedProviders(List<Provider> providers, GuardSettings settings, MeterRegistry meters) {
         circuitBreakers = CircuitBreakerRegistry.of(circuitBreaker(settings));
-        rateLimiters = RateLimiterRegistry.of(rateLimiter(settings));
+        rateLimiters = RateLimiterRegistry.ofDefaults();
         bulkheads = BulkheadRegistry.of(bulkhead(settings));
         timeLimit = settings.timeLimit();
         timeLimiters = TimeLimiterRegistry.of(timeLimiter(timeLimit));
@@ -53,7 +53,7 @@ class GuardedProviders implements Providers, AutoCloseable {
         TaggedRateLimiterMetrics.ofRateLimiterRegistry(rateLimiters).bindTo(meters);
         TaggedBulkheadMetrics.ofBulkheadRegistry(bulkheads).bindTo(meters);
         TaggedTimeLimiterMetrics.ofTimeLimiterRegistry(timeLimiters).bindTo(meters);
-        providers.forEach(provider -> this.providers.put(provider.channel(), guard(provider)));
+        providers.forEach(provider -> this.providers.put(provider.channel(), guard(provider, settings)));
         this.providers.forEach((channel, provider) -> Gauge.builder(
                         "notification.provider.failing", provider, guarded -> guarded.isFailing() ? 1 : 0)
                 .description("1 from the opening of a provider's circuit until a call succeeds")
@@ -106,12 +106,12 @@ class GuardedProviders implements Providers, AutoCloseable {
         return provider;
     }
 
-    private GuardedProvider guard(Provider provider) {
+    private GuardedProvider guard(Provider provider, GuardSettings settings) {
         var name = provider.channel().name().toLowerCase(Locale.ROOT);
         return new GuardedProvider(
                 provider,
                 bulkheads.bulkhead(name),
-                rateLimiters.rateLimiter(name),
+                rateLimiters.rateLimiter(name, rateLimiter(settings.callsPerSecondOf(provider))),
                 circuitBreakers.circuitBreaker(name),
                 timeLimiters.timeLimiter(name, timeLimiter(longer(provider.longestCall(), timeLimit))),
                 callers);
@@ -137,10 +137,10 @@ class GuardedProviders implements Providers, AutoCloseable {
                 .build();
     }
 
-    private static RateLimiterConfig rateLimiter(GuardSettings settings) {
+    private static RateLimiterConfig rateLimiter(int callsPerSecond) {
         return RateLimiterConfig.custom()
                 .limitRefreshPeriod(A_SECOND)
-                .limitForPeriod(settings.callsPerSecond())
+                .limitForPeriod(callsPerSecond)
                 .timeoutDuration(A_SECOND)
                 .build();
     }

@@ -1,24 +1,51 @@
 package io.highwater.notification.channel.standin;
 
 import io.highwater.notification.channel.Channel;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The faults in force: those of the configuration, for good, and those set over REST, until they are lifted.
+///
+/// Thread-safety: any thread.
 public final class Faults {
+    private static final Duration COPY_LIFE = Duration.ofSeconds(1);
+
     private final JdbcClient jdbc;
     private final List<Fault> configured;
-    private final SharedStatement<Channel, List<Fault>> stored = new SharedStatement<>(_ -> read());
+    private final Clock clock;
+    private List<Fault> copy = List.of();
+    private Instant copiedAt = Instant.EPOCH;
 
-    public Faults(JdbcClient jdbc, List<Fault> configured) {
+    public Faults(JdbcClient jdbc, List<Fault> configured, Clock clock) {
         this.jdbc = jdbc;
         this.configured = List.copyOf(configured);
+        this.clock = clock;
     }
 
     List<Fault> of(Channel channel) {
-        return Stream.concat(stored.run(channel).stream(), configured.stream())
+        return withConfigured(read(), channel);
+    }
+
+    /// The same, but what another process has changed may be missing for a second.
+    synchronized List<Fault> recent(Channel channel) {
+        var now = clock.instant();
+        if (Duration.between(copiedAt, now).abs().compareTo(COPY_LIFE) >= 0) {
+            copy = read();
+            copiedAt = now;
+        }
+        return withConfigured(copy, channel);
+    }
+
+    private synchronized void dropCopy() {
+        copiedAt = Instant.EPOCH;
+    }
+
+    private List<Fault> withConfigured(List<Fault> stored, Channel channel) {
+        return Stream.concat(stored.stream(), configured.stream())
                 .filter(fault -> fault.channel() == channel)
                 .toList();
     }
@@ -58,6 +85,7 @@ public final class Faults {
                 .param("failRate", fault.failRate())
                 .param("delayMs", fault.delay().toMillis())
                 .update();
+        dropCopy();
     }
 
     /// Lifts what was set over REST.
@@ -65,6 +93,7 @@ public final class Faults {
         jdbc.sql("DELETE FROM stand_in_fault WHERE channel = :channel")
                 .param("channel", channel.name())
                 .update();
+        dropCopy();
     }
 
     /// Uses up one of `failNext`; false when there was none left.

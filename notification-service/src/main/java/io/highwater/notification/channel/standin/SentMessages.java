@@ -3,61 +3,80 @@ package io.highwater.notification.channel.standin;
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.Masked;
 import io.highwater.notification.channel.OutboundMessage;
+import io.highwater.notification.channel.ProviderRecords;
+import io.highwater.outbox.AfterCommit;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Set;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What the stand-in has "sent": the provider's own book, which no delivery's transaction touches.
-public final class SentMessages {
+/// What the stand-in has "sent": the provider's own book.
+///
+/// Thread-safety: any thread.
+public final class SentMessages implements ProviderRecords {
+    private static final String INSERT = """
+        INSERT INTO stand_in_message (channel, delivery_id, address, subject, body, sent_at, copies)
+        SELECT channel, id::uuid, address, subject, body, min(at::timestamptz), count(*)
+        FROM unnest(:channels, :ids, :addresses, :subjects, :bodies, :times)
+            AS m (channel, id, address, subject, body, at)
+        GROUP BY channel, id, address, subject, body
+        ON CONFLICT (channel, delivery_id) DO UPDATE SET copies = stand_in_message.copies + excluded.copies
+        """;
+
     private final JdbcClient jdbc;
     private final Clock clock;
-    private final SharedStatement<Note, Set<UUID>> notes = new SharedStatement<>(this::insert);
+    private final Queue<Note> unstored = new ConcurrentLinkedQueue<>();
 
     public SentMessages(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
         this.clock = clock;
     }
 
-    /// Notes a message under its idempotency key.
+    /// Notes a message under its idempotency key. The first attempt of a push or an e-mail has no earlier copy, and is
+    /// never looked up, so it is stored with its outcome. Anything else is stored at once.
     ///
     /// @return false when it had been sent before and only the repetition was counted
     boolean note(Channel channel, OutboundMessage message) {
-        return notes.run(new Note(channel, message)).contains(message.deliveryId());
+        var note = new Note(channel, message, clock.instant());
+        if (message.attempt() == 1 && channel.resentInDoubt()) {
+            unstored.add(note);
+            return true;
+        }
+        return statement(INSERT + "RETURNING copies", List.of(note))
+                        .query(Integer.class)
+                        .single()
+                == 1;
     }
 
-    private record Note(Channel channel, OutboundMessage message) {}
+    @Override
+    public void store() {
+        var notes = List.copyOf(unstored);
+        if (!notes.isEmpty()) {
+            statement("/* pipelined */ " + INSERT, notes).update();
+            AfterCommit.run(() -> notes.forEach(unstored::remove));
+        }
+    }
 
-    /// Returns the deliveries that have come for the first time.
-    private Set<UUID> insert(List<Note> added) {
-        return jdbc.sql("""
-            WITH noted AS (
-                INSERT INTO stand_in_message (channel, delivery_id, address, subject, body, sent_at, copies)
-                SELECT channel, id::uuid, address, subject, body, :sentAt, count(*)
-                FROM unnest(:channels, :ids, :addresses, :subjects, :bodies) AS m (channel, id, address, subject, body)
-                GROUP BY channel, id, address, subject, body
-                ON CONFLICT (channel, delivery_id) DO UPDATE SET copies = stand_in_message.copies + excluded.copies
-                RETURNING delivery_id, copies)
-            SELECT delivery_id FROM noted WHERE copies = 1\
-            """)
-                .param("channels", column(added, note -> note.channel().name()))
-                .param("ids", column(added, note -> note.message().deliveryId().toString()))
-                .param(
-                        "addresses",
-                        column(
-                                added,
-                                note -> Masked.address(
-                                        note.channel(), note.message().address())))
-                .param("subjects", column(added, note -> note.message().subject()))
-                .param("bodies", column(added, note -> note.message().body()))
-                .param("sentAt", clock.instant().atOffset(ZoneOffset.UTC))
-                .query((row, _) -> row.getObject(1, UUID.class))
-                .set();
+    private record Note(Channel channel, OutboundMessage message, Instant at) {
+        String maskedAddress() {
+            return Masked.address(channel, message.address());
+        }
+    }
+
+    private JdbcClient.StatementSpec statement(String sql, List<Note> notes) {
+        return jdbc.sql(sql)
+                .param("channels", column(notes, note -> note.channel().name()))
+                .param("ids", column(notes, note -> note.message().deliveryId().toString()))
+                .param("addresses", column(notes, Note::maskedAddress))
+                .param("subjects", column(notes, note -> note.message().subject()))
+                .param("bodies", column(notes, note -> note.message().body()))
+                .param("times", column(notes, note -> note.at().toString()));
     }
 
     private static String[] column(List<Note> notes, Function<Note, String> value) {

@@ -40,8 +40,15 @@ public final class StandInProvider implements Provider {
     }
 
     @Override
+    public boolean hasRateLimit() {
+        return false;
+    }
+
+    @Override
     public SendResult send(OutboundMessage message) {
-        var concerning = faults.of(channel).stream()
+        // Retries are rare, and made by another process than the one that is told of faults.
+        var inForce = message.attempt() == 1 ? faults.recent(channel) : faults.of(channel);
+        var concerning = inForce.stream()
                 .filter(fault -> fault.concerns(channel, message.address()))
                 .toList();
         if (!pause(concerning)) {
@@ -71,6 +78,9 @@ public final class StandInProvider implements Provider {
 
     private static boolean pause(List<Fault> concerning) {
         var delay = concerning.stream().map(Fault::delay).reduce(Duration.ZERO, Duration::plus);
+        if (delay.isZero()) {
+            return true;
+        }
         try {
             Thread.sleep(delay);
             return true;

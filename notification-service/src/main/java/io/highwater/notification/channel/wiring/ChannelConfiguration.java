@@ -25,8 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 @EnableConfigurationProperties({ChannelSettings.class, GuardSettings.class})
 class ChannelConfiguration {
     @Bean
-    Faults faults(JdbcClient jdbc, ChannelSettings settings) {
-        return new Faults(jdbc, settings.faults());
+    Faults faults(JdbcClient jdbc, ChannelSettings settings, Clock clock) {
+        return new Faults(jdbc, settings.faults(), clock);
     }
 
     @Bean

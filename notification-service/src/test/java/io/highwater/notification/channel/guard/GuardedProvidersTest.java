@@ -148,7 +148,7 @@ class GuardedProvidersTest {
     }
 
     private GuardedProviders guarded(Duration openFor) {
-        var settings = new GuardSettings(2, 100, Duration.ofMillis(100), 50, 4, openFor);
+        var settings = new GuardSettings(2, null, 100, Duration.ofMillis(100), 50, 4, openFor);
         return new GuardedProviders(List.of(push, sms), settings, meters);
     }
 
