@@ -2,6 +2,7 @@ package io.highwater.runner.load;
 
 import io.highwater.runner.platform.Memory;
 import io.highwater.runner.platform.RunDirectory;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,30 +17,42 @@ record Consumption(Map<String, Share> byProcess) {
     ///
     /// @param cpu      since they started
     /// @param memoryMb 0 where the system does not tell
-    record Share(Duration cpu, long memoryMb) {}
+    /// @param counters empty when it did not answer
+    record Share(Duration cpu, long memoryMb, ContextSwitches switches, Optional<Counters> counters) {}
+
+    private static final Share NOT_RUNNING =
+            new Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, Optional.of(Counters.NONE));
 
     static Consumption of(Optional<RunDirectory> platform) {
         var byProcess = new TreeMap<String, Share>();
-        platform.ifPresent(directory -> directory
-                .processes()
-                .forEach(process ->
-                        directory.handle(process).ifPresent(handle -> byProcess.put(process, share(handle)))));
+        try (var http = HttpClient.newHttpClient()) {
+            platform.ifPresent(directory -> {
+                for (var process : directory.processes()) {
+                    directory
+                            .handle(process)
+                            .ifPresent(handle -> byProcess.put(
+                                    process, share(handle, Counters.of(process, directory.ports(), http))));
+                }
+            });
+        }
         return new Consumption(byProcess);
     }
 
-    private static Share share(ProcessHandle handle) {
+    Share of(String process) {
+        return byProcess.getOrDefault(process, NOT_RUNNING);
+    }
+
+    private static Share share(ProcessHandle handle, Optional<Counters> counters) {
         var cpu = Stream.concat(Stream.of(handle), handle.descendants())
                 .flatMap(each -> each.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
-        return new Share(cpu, Memory.of(handle));
+        return new Share(cpu, Memory.of(handle), ContextSwitches.of(handle), counters);
     }
 
     /// Time on a processor since an earlier look.
     Duration cpuSince(Consumption before, String process) {
-        var now = byProcess.getOrDefault(process, new Share(Duration.ZERO, 0)).cpu();
-        var then = before.byProcess
-                .getOrDefault(process, new Share(Duration.ZERO, 0))
-                .cpu();
+        var now = of(process).cpu();
+        var then = before.of(process).cpu();
         // Less than before: it was started again.
         return now.compareTo(then) < 0 ? now : now.minus(then);
     }

@@ -132,6 +132,7 @@ public final class Load {
                         round.after().cpuSince(round.before(), process).toNanos()
                                 / 1e6
                                 / round.placed().size()));
+        new Counts(round.before(), round.after(), round.placed().size()).print(out);
     }
 
     private void print(String what, List<Duration> times) {

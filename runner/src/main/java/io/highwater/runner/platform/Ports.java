@@ -111,7 +111,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     }
 
     /// The name of a broker's port for health and metrics.
-    static String http(String broker) {
+    public static String http(String broker) {
         return broker + "-http";
     }
 

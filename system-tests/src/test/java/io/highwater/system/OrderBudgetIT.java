@@ -1,0 +1,43 @@
+package io.highwater.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// What an order costs, in the counts that `load` prints.
+@ExtendWith(PlatformLifecycle.class)
+class OrderBudgetIT {
+    private static final int ROUND_TRIPS = 80;
+    private static final int TRANSACTIONS = 22;
+
+    /// The budgets include one `GET` of the order, which `load` does not make while it counts.
+    private static final int ROUND_TRIPS_OF_A_GET = 4;
+
+    private final Platform platform = Platform.running();
+
+    @Test
+    void anOrderStaysWithinItsBudgets() {
+        var load = platform.runner(Duration.ofMinutes(8), "load", "--rate", "5", "--seconds", "10");
+
+        var report = load.output();
+        System.out.println(report);
+        assertThat(load.exitCode()).as(report).isZero();
+        assertThat(report).doesNotContain("Not counted");
+        assertThat(count("round trips to PostgreSQL", report) + ROUND_TRIPS_OF_A_GET)
+                .as(report)
+                .isLessThanOrEqualTo(ROUND_TRIPS);
+        assertThat(count("database transactions", report) + 1).as(report).isLessThanOrEqualTo(TRANSACTIONS);
+        if (platform.cluster() instanceof BundledBrokers) {
+            assertThat(count("requests to the brokers", report)).as(report).isPositive();
+        }
+    }
+
+    private static double count(String what, String report) {
+        var line = Pattern.compile("(?m)^" + what + " for an order +([0-9.]+)").matcher(report);
+        assertThat(line.find()).as("%s in %s", what, report).isTrue();
+        return Double.parseDouble(line.group(1));
+    }
+}
