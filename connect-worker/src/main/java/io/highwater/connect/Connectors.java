@@ -50,6 +50,10 @@ final class Connectors {
     private void lookAfter(String name, Map<String, String> config) throws InterruptedException {
         try {
             if (!configured.contains(name)) {
+                var deadLetters = DeadLetterQueue.of(config);
+                if (deadLetters.isPresent()) {
+                    deadLetters.get().prepare(settings.worker());
+                }
                 send("PUT", "/%s/config".formatted(name), json.writeValueAsString(config));
                 configured.add(name);
                 LOG.info("configured the connector {}", name);

@@ -14,6 +14,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +40,21 @@ class KafkaConnectIT {
         patiently.untilAsserted(() -> assertThat(TopicRecords.in(platform.kafka()))
                 .filteredOn(record -> record.topic().equals("connect-orders_events"))
                 .anyMatch(record -> new String(record.value(), UTF_8).contains(order)));
+    }
+
+    @Test
+    void theDeadLettersOfTheSinkDoNotExpire() {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "connect-dead-letters");
+        try (var admin = Admin.create(platform.kafka())) {
+            await().atMost(Duration.ofMinutes(5))
+                    .ignoreExceptions()
+                    .until(
+                            () -> admin.describeConfigs(List.of(topic)).all().get().values().stream()
+                                    .map(settings ->
+                                            settings.get("retention.ms").value())
+                                    .toList(),
+                            List.of("-1")::equals);
+        }
     }
 
     @Test
