@@ -151,6 +151,8 @@ final class Generations implements AutoCloseable {
                 projections.computeIfAbsent(number, _ -> new Projection(number, settings, folder, self));
         if (generation.partitions() == starts.size()) {
             projection.restartIfFailed();
+        } else {
+            projection.explainFailure("its state does not fit the topic's partitions");
         }
         Progress progress =
                 projection.progress(cluster.backlog().between(positions, ends), Backlog.distance(starts, ends));

@@ -24,7 +24,7 @@ public record Progress(
 
     private String activity() {
         if (!failure.isEmpty()) {
-            return "has failed and starts again: " + failure;
+            return "has failed: " + failure;
         }
         if (offsetsToRestore > 0) {
             return "restores its state, %s offsets to go".formatted(offsetsToRestore);

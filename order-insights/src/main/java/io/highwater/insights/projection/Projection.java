@@ -69,6 +69,13 @@ final class Projection implements AutoCloseable {
         }
     }
 
+    /// For a generation that cannot start again. The advice of Kafka Streams, to reset the application, would lose it.
+    void explainFailure(String cause) {
+        if (!failure.isEmpty()) {
+            failure = cause;
+        }
+    }
+
     KafkaStreams streams() {
         return streams;
     }
