@@ -169,7 +169,7 @@ class ConsolePagesIT {
     }
 
     @Test
-    void aQuarantinedRowIsShownAndDiscardedWithAReason() throws Exception {
+    void aQuarantinedRowStaysWhenItsRedriveFailsAndIsDiscardedWithAReason() throws Exception {
         UUID id = UUID.randomUUID();
         platform.rows("orders", """
             INSERT INTO outbox_event (id, topic, message_key, type, source, subject, payload)
@@ -180,6 +180,11 @@ class ConsolePagesIT {
             page.navigate("/attention");
             Locator row = page.locator("#row-" + id);
             assertThat(row).containsText("PointsEarned.v1 for __points");
+            row.getByText("Redrive…").click();
+            confirm(page, "it was only a hiccup");
+            assertThat(page.locator("main")).containsText("outbox-relay answers: The row cannot be sent");
+
+            page.navigate("/attention");
             row.getByText("Discard…").click();
             browser.inspect(page);
             confirm(page, "written by a trial");
