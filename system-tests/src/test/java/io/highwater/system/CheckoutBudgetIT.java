@@ -7,16 +7,19 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What an order costs, in the counts that `load` prints.
+/// What an order costs, in the counts that `load` prints. On a slow machine more of the processes' idle work
+/// counts, but more orders share a batch. The tests of each service hold the counts of a message that comes alone.
 @ExtendWith(PlatformLifecycle.class)
-class OrderBudgetIT {
+class CheckoutBudgetIT {
     private static final int ROUND_TRIPS = 80;
     private static final int TRANSACTIONS = 22;
+    private static final int REQUESTS = 120;
 
     /// The budgets include one `GET` of the order, which `load` does not make while it counts.
     private static final int ROUND_TRIPS_OF_A_GET = 4;
 
-    private final Platform platform = Platform.running();
+    /// Without Connect, which is no part of the default platform.
+    private final Platform platform = Platform.running().secured();
 
     @Test
     void anOrderStaysWithinItsBudgets() {
@@ -31,7 +34,7 @@ class OrderBudgetIT {
                 .isLessThanOrEqualTo(ROUND_TRIPS);
         assertThat(count("database transactions", report) + 1).as(report).isLessThanOrEqualTo(TRANSACTIONS);
         if (platform.cluster() instanceof BundledBrokers) {
-            assertThat(count("requests to the brokers", report)).as(report).isPositive();
+            assertThat(count("requests to the brokers", report)).as(report).isLessThanOrEqualTo(REQUESTS);
         }
     }
 
