@@ -2,7 +2,7 @@ package io.highwater.broker.server.api.fetch;
 
 /// When the fetch of a follower is answered. Pure; times are milliseconds of a clock that only goes forward.
 ///
-/// @param newsMs    from when on a new high watermark is reason enough
+/// @param newsMs    from when on [Finding#NEWS] is reason enough
 /// @param expiresMs from when on no reason is needed
 record AnswerTime(long newsMs, long expiresMs) {
     /// Instead of a time: nothing is held back.
@@ -10,7 +10,10 @@ record AnswerTime(long newsMs, long expiresMs) {
 
     /// How long a follower that acknowledged records may wait to hear that all others have, too. It hears earlier when
     /// there are more records. If it became the leader before, its readers would miss the last ones for a while.
-    private static final int NEWS_MS = 25;
+    static final int NEWS_MS = 250;
+
+    /// The same where consumers are sent to followers, and so wait for that news.
+    static final int NEWS_FOR_READERS_MS = 25;
 
     /// A fetch takes memory while it waits, also when its connection is gone. An early answer does no harm.
     private static final int MAX_WAIT_MS = 5_000;
@@ -18,7 +21,7 @@ record AnswerTime(long newsMs, long expiresMs) {
     /// What there is to tell, from the least to the most.
     enum Finding {
         NOTHING,
-        /// A new high watermark.
+        /// A new high watermark, or records that nobody waits for.
         NEWS,
         /// Records, an error, or a deletion that a client waits for.
         URGENT;
@@ -29,9 +32,10 @@ record AnswerTime(long newsMs, long expiresMs) {
     }
 
     /// @param acknowledges whether the request says that the follower has got further
-    static AnswerTime of(long nowMs, int maxWaitMs, boolean acknowledges) {
+    /// @param newsWaitMs   how long news may wait after such a request
+    static AnswerTime of(long nowMs, int maxWaitMs, boolean acknowledges, int newsWaitMs) {
         long expiresMs = nowMs + Math.min(maxWaitMs, MAX_WAIT_MS);
-        return new AnswerTime(acknowledges ? Math.min(expiresMs, nowMs + NEWS_MS) : expiresMs, expiresMs);
+        return new AnswerTime(acknowledges ? Math.min(expiresMs, nowMs + newsWaitMs) : expiresMs, expiresMs);
     }
 
     /// `nowMs` when the answer is due, otherwise when to look again if nothing is appended before.

@@ -57,7 +57,7 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
                         shard::run, Math.ceilDiv(settings.sessionSlots(), shards), ofConsumers, random))
                 .toList();
         this.replicas = node.shards().all().stream()
-                .map(shard -> new ReplicaSessions(node, shard, settings.throttle(), ofFollowers, random))
+                .map(shard -> new ReplicaSessions(node, shard, settings, ofFollowers, random))
                 .toList();
     }
 

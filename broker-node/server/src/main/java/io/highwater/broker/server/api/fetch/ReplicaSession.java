@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
 /// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
-/// also waits for the rest of the producers' requests: see [Linger] and [AnswerTime].
+/// also waits for the rest of the producers' requests: see [Linger] and [AnswerTime]. A new high watermark and records
+/// that nobody waits for go with the next answer.
 ///
 /// Thread-safety: owned by the shard of the connection; partitions report from theirs.
 /// Source: KIP-227 (sessions), KIP-903 (broker epochs).
@@ -49,6 +50,7 @@ final class ReplicaSession {
     private final Trickle trickle;
     private final int id;
     private final int replica;
+    private final int newsWaitMs;
     private final Map<FetchTarget.Key, Followed> followed = new HashMap<>();
     /// To be looked at for the next answer.
     private final Set<Followed> due = new LinkedHashSet<>();
@@ -71,18 +73,18 @@ final class ReplicaSession {
         final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
         final AnswerTime time;
 
-        Fetch(Call call, FetchRequest request, boolean full, long nowMs) {
-            this.time =
-                    AnswerTime.of(nowMs, request.maxWaitMs(), !request.topics().isEmpty());
+        Fetch(Call call, FetchRequest request, boolean full, AnswerTime time) {
+            this.time = time;
             this.call = call;
             this.full = full;
             this.maxBytes = request.maxBytes();
         }
     }
 
-    ReplicaSession(Node node, Shard shard, ReplicationThrottle throttle, Trickle trickle, int id, int replica) {
+    ReplicaSession(Node node, Shard shard, FetchHandler.Settings settings, Trickle trickle, int id, int replica) {
         this.trickle = trickle;
-        this.throttle = throttle;
+        this.throttle = settings.throttle();
+        this.newsWaitMs = settings.toNearest() ? AnswerTime.NEWS_FOR_READERS_MS : AnswerTime.NEWS_MS;
         this.node = node;
         this.shard = shard;
         this.alarm = new Alarm(shard, this::readAgain);
@@ -133,6 +135,8 @@ final class ReplicaSession {
         boolean isThrottled;
         /// Whether records were read that go out by the [Trickle].
         boolean trickles;
+        /// Whether somebody waits for the records that were read.
+        boolean isAwaited;
 
         Followed(FetchTarget target) {
             this.key = target.key();
@@ -195,7 +199,9 @@ final class ReplicaSession {
             topic.partitions()
                     .forEach(partition -> forget(new FetchTarget.Key(topic.topic(), topic.topicId(), partition)));
         }
-        var fetch = new Fetch(call, request, full, shard.monotonicMs());
+        var time = AnswerTime.of(
+                shard.monotonicMs(), request.maxWaitMs(), !request.topics().isEmpty(), newsWaitMs);
+        var fetch = new Fetch(call, request, full, time);
         current = fetch;
         if (trip != null) {
             linger.returned(trip, shard.monotonicMs());
@@ -292,6 +298,7 @@ final class ReplicaSession {
         // One that has changed its log directory goes on in the same epoch, and knows nothing of its followers.
         entry.isNew |= !partition.equals(entry.watched);
         ReadOutcome outcome = partition.reader().read(fetch, maxBytes, entry.isNew);
+        entry.isAwaited = partition.isAwaitedFrom(target.offset());
         entry.isThrottled = partition.isThrottledFor(replica);
         entry.isWithheld = maxBytes == PartitionReader.NO_RECORDS
                 || (entry.isThrottled && outcome.sizeInBytes() > 0 && throttle.waitMs(partition.steadyMs()) > 0);
@@ -347,14 +354,14 @@ final class ReplicaSession {
     }
 
     private static AnswerTime.Finding finding(Followed entry, ReadOutcome outcome) {
-        if (isUrgent(outcome) || hasDeleted(entry, outcome)) {
+        if (hasFailed(outcome) || (entry.isAwaited && outcome.sizeInBytes() > 0) || hasDeleted(entry, outcome)) {
             return AnswerTime.Finding.URGENT;
         }
         return isNews(entry, outcome) ? AnswerTime.Finding.NEWS : AnswerTime.Finding.NOTHING;
     }
 
-    private static boolean isUrgent(ReadOutcome outcome) {
-        return outcome.error() != ErrorCode.NONE || outcome.divergence().isPresent() || outcome.sizeInBytes() > 0;
+    private static boolean hasFailed(ReadOutcome outcome) {
+        return outcome.error() != ErrorCode.NONE || outcome.divergence().isPresent();
     }
 
     private static boolean hasDeleted(Followed entry, ReadOutcome outcome) {
@@ -362,7 +369,8 @@ final class ReplicaSession {
     }
 
     private static boolean isNews(Followed entry, ReadOutcome outcome) {
-        return isUrgent(outcome)
+        return hasFailed(outcome)
+                || outcome.sizeInBytes() > 0
                 || entry.highWatermark != outcome.highWatermark()
                 || entry.logStartOffset != outcome.logStartOffset();
     }

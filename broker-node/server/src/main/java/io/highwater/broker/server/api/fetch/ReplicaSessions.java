@@ -6,7 +6,6 @@ import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ final class ReplicaSessions {
 
     private final Node node;
     private final Shard shard;
-    private final ReplicationThrottle throttle;
+    private final FetchHandler.Settings settings;
     private final Trickle trickle;
     private final Budget budget;
     private final RandomGenerator random;
@@ -51,8 +50,8 @@ final class ReplicaSessions {
 
     /// @param budget shared with the other shards
     /// @param random for the ids
-    ReplicaSessions(Node node, Shard shard, ReplicationThrottle throttle, Budget budget, RandomGenerator random) {
-        this.throttle = throttle;
+    ReplicaSessions(Node node, Shard shard, FetchHandler.Settings settings, Budget budget, RandomGenerator random) {
+        this.settings = settings;
         this.node = node;
         this.shard = shard;
         this.trickle = new Trickle(shard);
@@ -85,7 +84,7 @@ final class ReplicaSessions {
         int id = random.nextInt(1, Integer.MAX_VALUE);
         // Ids that no broker has share one part, so that they leave room for the real followers.
         String owner = node.metadata().image().brokers().containsKey(replica) ? "node " + replica : "unknown nodes";
-        var kept = new Kept(id, new ReplicaSession(node, shard, throttle, trickle, id, replica), owner);
+        var kept = new Kept(id, new ReplicaSession(node, shard, settings, trickle, id, replica), owner);
         Kept namesake = sessions.get(id);
         if (namesake != null) {
             end(namesake);

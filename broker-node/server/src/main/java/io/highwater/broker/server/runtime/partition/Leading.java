@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class Leading implements Role {
+    private static final long NOTHING_DEFERRED = Long.MAX_VALUE;
+
     private final Partition partition;
     private final PartitionLog log;
     private final Shard shard;
@@ -43,6 +45,8 @@ public final class Leading implements Role {
     private final AppendWaiters coordinators;
 
     private final LowWatermark lowWatermark;
+    /// Nobody waits for the records from this offset on.
+    private long deferredFrom = NOTHING_DEFERRED;
     /// What producers hear once this leadership is over.
     private @Nullable AppendOutcome end;
 
@@ -85,6 +89,7 @@ public final class Leading implements Role {
 
     /// Completes on this shard when everything in the log is committed, or with the reason why it may never be.
     public CompletionStage<ErrorCode> committed() {
+        expedite();
         CompletionStage<AppendOutcome> outcome = end == null
                 ? commit(log.nextOffset(), AppendOutcome.written(-1, -1, log.logStartOffset()), Integer.MAX_VALUE)
                 : done(end);
@@ -152,7 +157,34 @@ public final class Leading implements Role {
         return done(refusal);
     }
 
+    /// As [Partition#appendInternal], for a batch that nobody waits for. It wakes no follower: it goes with the next
+    /// answer to each, within `replica.fetch.wait.max.ms`, or after [#expedite].
+    public CompletionStage<AppendOutcome> appendDeferred(ByteBuf batch) {
+        deferredFrom = Math.min(deferredFrom, log.nextOffset());
+        return write(batch, Partition.ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL);
+    }
+
+    /// Somebody has begun to wait for all that is in the log.
+    public void expedite() {
+        if (deferredFrom != NOTHING_DEFERRED) {
+            deferredFrom = NOTHING_DEFERRED;
+            if (leader.highWatermark() < log.nextOffset()) {
+                partition.wakeFollowers();
+            }
+        }
+    }
+
+    long deferredFrom() {
+        return deferredFrom;
+    }
+
     CompletionStage<AppendOutcome> append(ByteBuf batch, short acks, int timeoutMs, AppendOrigin origin) {
+        CompletionStage<AppendOutcome> outcome = write(batch, acks, timeoutMs, origin);
+        expedite();
+        return outcome;
+    }
+
+    private CompletionStage<AppendOutcome> write(ByteBuf batch, short acks, int timeoutMs, AppendOrigin origin) {
         // The leadership may have ended while the batch was looked at.
         AppendOutcome refusal = refuse(acks);
         if (refusal != null) {

@@ -352,8 +352,17 @@ public final class Partition {
         countProducers();
         commit.appended(bytes, rolled);
         if (!watches.isEmpty()) {
-            watches.forEach(watch -> watch.appended(bytes));
+            watches.forEach(isAwaitedFrom(log.nextOffset() - 1) ? watch -> watch.appended(bytes) : ReplicaWatch::news);
         }
+    }
+
+    /// Whether somebody waits for followers to get the log from this offset on; see [Leading#appendDeferred].
+    public boolean isAwaitedFrom(long offset) {
+        return !(role instanceof Leading leading) || offset < leading.deferredFrom();
+    }
+
+    void wakeFollowers() {
+        watches.forEach(ReplicaWatch::urgent);
     }
 
     void highWatermarkMoved() {

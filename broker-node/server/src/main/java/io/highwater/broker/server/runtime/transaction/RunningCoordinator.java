@@ -11,6 +11,7 @@ import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TransactionMetrics;
 import io.highwater.broker.server.runtime.coordinator.OwnerHeader;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
+import io.highwater.broker.server.runtime.partition.Leading;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.buffer.ByteBuf;
@@ -112,6 +113,7 @@ final class RunningCoordinator {
                 coordinator,
                 new TransactionCoordinator.Context(nowMs(), world.version().get(), freshProducerId));
         carryOut();
+        partition.leading().ifPresent(Leading::expedite);
         return written.thenApply(isCommitted -> isCommitted ? answer : refusal.apply(ErrorCode.NOT_COORDINATOR));
     }
 
@@ -151,11 +153,15 @@ final class RunningCoordinator {
     // --- effects
 
     private void carryOut() {
+        carryOut(partition::appendInternal);
+    }
+
+    private void carryOut(Function<ByteBuf, CompletionStage<AppendOutcome>> append) {
         TransactionEffects effects = coordinator.takeEffects();
         Iterator<TransactionRecord> records = effects.records().iterator();
         while (records.hasNext() && !stopped) {
             ByteBuf batch = batch(records);
-            written = partition.appendInternal(batch).thenApply(this::appended);
+            written = append.apply(batch).thenApply(this::appended);
             batch.release();
         }
         if (!effects.endings().isEmpty()) {
@@ -196,7 +202,15 @@ final class RunningCoordinator {
         if (line != null) {
             line.forEach(Runnable::run);
         }
-        carryOut();
+        // Without this record, the next coordinator merely sends the markers again.
+        carryOut(this::appendDeferred);
+    }
+
+    private CompletionStage<AppendOutcome> appendDeferred(ByteBuf batch) {
+        return partition
+                .leading()
+                .map(leading -> leading.appendDeferred(batch))
+                .orElseGet(() -> partition.appendInternal(batch));
     }
 
     // --- time

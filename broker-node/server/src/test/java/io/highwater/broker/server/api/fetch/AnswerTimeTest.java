@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class AnswerTimeTest {
     private static final long NEVER = AnswerTime.NEVER;
 
-    private final AnswerTime time = AnswerTime.of(1_000, 500, true);
+    private final AnswerTime time = AnswerTime.of(1_000, 500, true, 25);
 
     @Test
     void recordsGoAtOnceUnlessMoreAreExpected() {
@@ -19,7 +19,7 @@ class AnswerTimeTest {
     void aNewHighWatermarkWaitsALittleAndOnlyAfterAnAcknowledgement() {
         assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_000)).isEqualTo(1_025);
         assertThat(time.dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030)).isEqualTo(1_030);
-        assertThat(AnswerTime.of(1_000, 500, false).dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030))
+        assertThat(AnswerTime.of(1_000, 500, false, 25).dueMs(AnswerTime.Finding.NEWS, 0, NEVER, 1_030))
                 .isEqualTo(1_500);
     }
 
@@ -27,7 +27,7 @@ class AnswerTimeTest {
     void withoutNewsTheFetchWaitsAsLongAsItAsksButNotForDays() {
         assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, NEVER, 1_030)).isEqualTo(1_500);
         assertThat(time.dueMs(AnswerTime.Finding.NOTHING, 0, NEVER, 1_500)).isEqualTo(1_500);
-        assertThat(AnswerTime.of(0, Integer.MAX_VALUE, false).expiresMs()).isEqualTo(5_000);
+        assertThat(AnswerTime.of(0, Integer.MAX_VALUE, false, 25).expiresMs()).isEqualTo(5_000);
     }
 
     @Test
