@@ -1,10 +1,13 @@
 package io.highwater.broker.core.controller;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// Chooses brokers for the replicas of new partitions. Of each topic, and then of all topics together, every broker
@@ -61,7 +64,21 @@ final class ReplicaPlacement {
             ofCluster.add(replicas);
             placed.add(replicas);
         }
-        return placed;
+        return inTurns(placed);
+    }
+
+    /// Orders partitions so that their leaders take turns, by id. Topics with equally many partitions then have a key
+    /// on the same broker, and what a client writes or reads for that key fits into one request.
+    private static List<List<Integer>> inTurns(List<List<Integer>> partitions) {
+        var byLeader = new TreeMap<Integer, Queue<List<Integer>>>();
+        partitions.forEach(replicas -> byLeader.computeIfAbsent(replicas.getFirst(), _ -> new ArrayDeque<>())
+                .add(replicas));
+        var ordered = new ArrayList<List<Integer>>(partitions.size());
+        while (!byLeader.isEmpty()) {
+            byLeader.values().forEach(led -> ordered.add(led.remove()));
+            byLeader.values().removeIf(Queue::isEmpty);
+        }
+        return ordered;
     }
 
     private List<List<Integer>> spread(List<Integer> brokers, BrokerLoads ofTopic, int count, int replicationFactor) {

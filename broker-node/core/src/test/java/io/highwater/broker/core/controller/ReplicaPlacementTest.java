@@ -52,6 +52,22 @@ class ReplicaPlacementTest {
     }
 
     @Test
+    void topicsOfOneSizeHaveAKeyOnTheSameBroker() {
+        List.of(1, 2, 3).forEach(id -> start(id, null));
+
+        for (var i = 0; i < 4; i++) {
+            cluster.create(topic("single" + i, 1, 3));
+            cluster.create(topic("t" + i, 6, 3));
+        }
+
+        assertThat(cluster.image.topics().stream().filter(topic -> topic.name().startsWith("t")))
+                .hasSize(4)
+                .allSatisfy(topic -> assertThat(topic.partitions())
+                        .extracting(PartitionImage::leader)
+                        .containsExactly(1, 2, 3, 1, 2, 3));
+    }
+
+    @Test
     void addedPartitionsGoToBrokersThatHaveNone() {
         List.of(1, 2, 3).forEach(id -> start(id, null));
         cluster.create(topic("orders", 6, 2));
