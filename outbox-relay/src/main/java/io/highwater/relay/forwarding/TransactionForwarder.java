@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +26,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 /// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any.
 public final class TransactionForwarder implements Forwarder {
     private final Producer<byte[], byte[]> producer;
-    private final Function<SourceRecord, ProducerRecord<byte[], byte[]>> position;
+    private final Positions positions;
     private final KnownTopics topics;
     private final QuarantineRecords quarantine;
     private final ForwardingListener listener;
@@ -35,17 +34,16 @@ public final class TransactionForwarder implements Forwarder {
     private final RowMapper mapper;
 
     /// @param producer its transactions are initialized
-    /// @param position the record which says that everything up to an event was sent
     public TransactionForwarder(
             Producer<byte[], byte[]> producer,
-            Function<SourceRecord, ProducerRecord<byte[], byte[]>> position,
+            Positions positions,
             RowMapper mapper,
             Topics topics,
             QuarantineRecords quarantine,
             ForwardingListener listener,
             Patience patience) {
         this.producer = producer;
-        this.position = position;
+        this.positions = positions;
         this.topics = new KnownTopics(topics, listener, patience);
         this.mapper = mapper;
         this.quarantine = quarantine;
@@ -140,14 +138,15 @@ public final class TransactionForwarder implements Forwarder {
     private void sendTogether(List<Parcel> parcels) {
         var answers = new ArrayList<Future<RecordMetadata>>(parcels.size());
         producer.beginTransaction();
-        for (var parcel : parcels) {
-            switch (parcel) {
-                case Parcel.Row row -> answers.add(producer.send(row.record()));
-                case Parcel.Refused refused -> answers.add(producer.send(refused.record()));
-                case Parcel.Nothing _ -> {}
+        var taken = new ArrayList<ProducerRecord<byte[], byte[]>>(parcels.size());
+        for (var record : recordsOf(parcels).toList()) {
+            var future = producer.send(record);
+            answers.add(future);
+            if (!future.isDone()) {
+                taken.add(record);
             }
         }
-        var _ = producer.send(position.apply(parcels.getLast().event()));
+        var _ = producer.send(positions.after(parcels.getLast().event(), taken));
         commit(parcels);
         var answer = answers.iterator();
         for (var parcel : parcels) {
@@ -176,7 +175,7 @@ public final class TransactionForwarder implements Forwarder {
                 return;
             } catch (TimeoutException unanswered) {
                 topics.stopIfAsked();
-                topicsOf(parcels).forEach(topics::failIfDeleted);
+                recordsOf(parcels).map(ProducerRecord::topic).distinct().forEach(topics::failIfDeleted);
                 listener.waits("the broker has not committed the transaction since " + waitedSince);
                 if (System.nanoTime() - beganNs > patience.broker().toNanos()) {
                     throw unanswered;
@@ -185,14 +184,12 @@ public final class TransactionForwarder implements Forwarder {
         }
     }
 
-    private static Stream<String> topicsOf(List<Parcel> parcels) {
-        return parcels.stream()
-                .flatMap(parcel -> switch (parcel) {
-                    case Parcel.Row row -> Stream.of(row.record().topic());
-                    case Parcel.Refused refused -> Stream.of(refused.record().topic());
-                    case Parcel.Nothing _ -> Stream.empty();
-                })
-                .distinct();
+    private static Stream<ProducerRecord<byte[], byte[]>> recordsOf(List<Parcel> parcels) {
+        return parcels.stream().flatMap(parcel -> switch (parcel) {
+            case Parcel.Row row -> Stream.of(row.record());
+            case Parcel.Refused refused -> Stream.of(refused.record());
+            case Parcel.Nothing _ -> Stream.empty();
+        });
     }
 
     /// What the cluster or the client has against a record of the transaction, somewhere down the chain of causes.

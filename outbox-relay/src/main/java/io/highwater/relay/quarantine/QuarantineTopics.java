@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -57,10 +58,12 @@ final class QuarantineTopics implements AutoCloseable {
     OpenRows openRows() throws ExecutionException, InterruptedException {
         var topics = new HashMap<String, TopicDescription>();
         var ids = new HashMap<String, Uuid>();
-        for (var name : List.of(decisionsTopic, rowsTopic)) {
-            describe(name).ifPresent(topic -> {
-                topics.put(name, topic);
-                ids.put(name, topic.topicId());
+        for (var answer : admin.describeTopics(List.of(decisionsTopic, rowsTopic))
+                .topicNameValues()
+                .values()) {
+            ifExists(answer).ifPresent(topic -> {
+                topics.put(topic.name(), topic);
+                ids.put(topic.name(), topic.topicId());
             });
         }
         if (!ids.equals(topicIds)) {
@@ -131,9 +134,17 @@ final class QuarantineTopics implements AutoCloseable {
 
     /// Empty if there is no such topic.
     Optional<TopicDescription> describe(String topic) throws ExecutionException, InterruptedException {
+        return ifExists(admin.describeTopics(List.of(topic))
+                .topicNameValues()
+                .values()
+                .iterator()
+                .next());
+    }
+
+    private static Optional<TopicDescription> ifExists(Future<TopicDescription> answer)
+            throws ExecutionException, InterruptedException {
         try {
-            return Optional.ofNullable(
-                    admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic));
+            return Optional.of(answer.get());
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof UnknownTopicOrPartitionException) {
                 return Optional.empty();

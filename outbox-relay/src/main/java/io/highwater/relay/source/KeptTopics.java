@@ -26,20 +26,21 @@ public final class KeptTopics {
     /// Creates a topic of one partition, unless it exists. A cluster that refuses the retention gets one without.
     public static void create(Admin admin, String topic) throws ExecutionException, InterruptedException {
         try {
-            create(admin, topic, Map.of(RETENTION_MS_CONFIG, FOR_EVER));
+            create(admin, topic, 1, Map.of(RETENTION_MS_CONFIG, FOR_EVER));
         } catch (ExecutionException failed) {
             if (!PositionTopic.isAboutSettings(failed.getCause())) {
                 throw failed;
             }
-            create(admin, topic, Map.of());
+            create(admin, topic, 1, Map.of());
         }
     }
 
-    /// Creates a topic of one partition with these settings, unless it exists.
-    static void create(Admin admin, String topic, Map<String, String> configuration)
+    /// Creates a topic with these settings, unless it exists.
+    static void create(Admin admin, String topic, int partitions, Map<String, String> configuration)
             throws ExecutionException, InterruptedException {
         try {
-            admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty()).configs(configuration)))
+            admin.createTopics(List.of(
+                            new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configuration)))
                     .all()
                     .get();
         } catch (ExecutionException failed) {

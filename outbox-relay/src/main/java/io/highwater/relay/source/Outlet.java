@@ -4,6 +4,7 @@ import io.highwater.relay.forwarding.BatchForwarder;
 import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.Patience;
+import io.highwater.relay.forwarding.Positions;
 import io.highwater.relay.forwarding.QuarantineRecords;
 import io.highwater.relay.forwarding.RowMapper;
 import io.highwater.relay.forwarding.TransactionForwarder;
@@ -40,6 +41,8 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
 
     /// Of a relay that died, consumers wait so long for what came after it, unless it is back or replaced before.
     private static final int TRANSACTION_TIMEOUT_MS = 15_000;
+    /// A commit sends at once. Until then the records wait for each other, so that a broker gets them in one request.
+    private static final int UNTIL_COMMIT_MS = 100;
 
     /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
     static Optional<String> problem(RelaySettings settings) {
@@ -74,7 +77,13 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
                         Delivery.EXACTLY_ONCE,
                         producer,
                         mapper -> new TransactionForwarder(
-                                producer, positions::record, mapper, topics, quarantine, listener, patience));
+                                producer,
+                                besideRows(positions, producer),
+                                mapper,
+                                topics,
+                                quarantine,
+                                listener,
+                                patience));
             }
         }
         AgreedPosition.leaveCluster(file);
@@ -83,6 +92,12 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
                 Delivery.AT_LEAST_ONCE,
                 producer,
                 mapper -> new BatchForwarder(producer, mapper, topics, quarantine, listener, patience));
+    }
+
+    private static Positions besideRows(PositionTopic positions, KafkaProducer<byte[], byte[]> producer) {
+        var placement = new Placement(producer::partitionsFor);
+        return (event, sent) ->
+                positions.record(sent.isEmpty() ? 0 : placement.beside(sent.getLast(), PositionTopic.NAME), event);
     }
 
     /// A producer whose transactions can begin; empty where the cluster has none, or keeps this user from them.
@@ -134,6 +149,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
         var settings = producerSettings(source, client);
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(source));
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
+        settings.put(ProducerConfig.LINGER_MS_CONFIG, UNTIL_COMMIT_MS);
         return new KafkaProducer<>(settings);
     }
 

@@ -5,14 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,6 +24,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -32,14 +36,21 @@ import org.jspecify.annotations.Nullable;
 /// A position is good only for the database it was taken in, which its header names: a new database begins with small
 /// positions again, and would be passed over up to the old one.
 ///
+/// A position goes to a partition on the broker of its rows, so it costs no request of its own. Its number says which
+/// one is the newest. A relay that knows no numbers writes to the first partition: such a position is the newest, and
+/// is written again with a number before any other.
+///
 /// Thread-safety: {@link #record} belongs to the engine's thread.
 final class PositionTopic {
     /// With the prefix of internal topics, so that no row can name it and no copy of a cluster contains it.
     static final String NAME = "__outbox_positions";
 
-    private static final TopicPartition PARTITION = new TopicPartition(NAME, 0);
+    private static final int FIRST_PARTITION = 0;
+    /// A start reads all of them, and fails while one has no leader.
+    private static final int MOST_PARTITIONS = 6;
     private static final byte[] NONE = {};
     private static final String DATABASE = "hw_database";
+    private static final String SEQUENCE = "hw_sequence";
 
     /// Without compaction, the position of a quiet source would be deleted one day.
     private static final Map<String, String> NEEDED = Map.of("cleanup.policy", "compact");
@@ -51,10 +62,15 @@ final class PositionTopic {
     /// Another source's transaction may be open in the topic, and hides what comes after it until it times out.
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    private static final int LOOKS_FOR_NEW_TOPIC = 50;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+
     private final Source source;
     private final byte[] database;
     private final Map<String, Object> client;
     private final JsonConverter json = new JsonConverter();
+    /// The number of the last position.
+    private long sequence;
 
     /// @param database what tells the source's database server from every other
     PositionTopic(Source source, String database, Map<String, Object> client) {
@@ -65,13 +81,15 @@ final class PositionTopic {
     }
 
     /// Says that everything up to this row has been sent.
-    ProducerRecord<byte[], byte[]> record(SourceRecord last) {
-        return record(key(last.sourcePartition()), json.fromConnectData(NAME, null, last.sourceOffset()));
+    ProducerRecord<byte[], byte[]> record(int partition, SourceRecord last) {
+        return record(partition, key(last.sourcePartition()), json.fromConnectData(NAME, null, last.sourceOffset()));
     }
 
-    private ProducerRecord<byte[], byte[]> record(byte[] key, byte[] position) {
-        var record = new ProducerRecord<>(NAME, 0, key, position);
+    private ProducerRecord<byte[], byte[]> record(int partition, byte[] key, byte[] position) {
+        var record = new ProducerRecord<>(NAME, partition, key, position);
         record.headers().add(DATABASE, database);
+        sequence++;
+        record.headers().add(SEQUENCE, Long.toString(sequence).getBytes(UTF_8));
         return record;
     }
 
@@ -90,13 +108,14 @@ final class PositionTopic {
         if (admin.listTopics().names().get().contains(NAME)) {
             return;
         }
+        var brokers = admin.describeCluster().nodes().get().size();
         try {
-            KeptTopics.create(admin, NAME, PREFERRED_CONFIG);
+            KeptTopics.create(admin, NAME, Math.clamp(brokers, 1, MOST_PARTITIONS), PREFERRED_CONFIG);
         } catch (ExecutionException failed) {
             if (!isAboutSettings(failed.getCause())) {
                 throw failed;
             }
-            KeptTopics.create(admin, NAME, NEEDED);
+            KeptTopics.create(admin, NAME, 1, NEEDED);
         }
     }
 
@@ -107,57 +126,99 @@ final class PositionTopic {
                 || failure instanceof InvalidRequestException;
     }
 
+    /// Reads the topic. Only then may positions be written, as their numbers go on from those that are there.
+    ///
     /// @param producer its transactions are initialized, so an earlier writer for this source is fenced
-    AgreedPosition.InCluster in(Admin admin, Producer<byte[], byte[]> producer) {
-        return new AgreedPosition.InCluster() {
+    AgreedPosition.InCluster in(Admin admin, Producer<byte[], byte[]> producer)
+            throws ExecutionException, InterruptedException {
+        var stored = lastCommitted(admin);
+        sequence = stored.stream()
+                .flatMapToLong(record -> sequenceOf(record).stream())
+                .max()
+                .orElse(0);
+        var newest = stored.stream()
+                .max(Comparator.comparingLong(record -> sequenceOf(record).orElse(Long.MAX_VALUE)));
+        var found = newest.flatMap(this::positionIn);
+        var cluster = new AgreedPosition.InCluster() {
             @Override
-            public Optional<ByteBuffer> read() throws ExecutionException, InterruptedException {
-                return lastCommitted(admin);
+            public Optional<ByteBuffer> read() {
+                return found;
             }
 
             @Override
             public void write(Optional<ByteBuffer> position) {
                 producer.beginTransaction();
-                var _ = producer.send(
-                        record(key(), position.map(ByteBuffer::array).orElse(NONE)));
+                var _ = producer.send(record(
+                        FIRST_PARTITION, key(), position.map(ByteBuffer::array).orElse(NONE)));
                 producer.commitTransaction();
             }
         };
+        if (newest.isPresent() && sequenceOf(newest.get()).isEmpty()) {
+            cluster.write(found);
+        }
+        return cluster;
+    }
+
+    private static OptionalLong sequenceOf(ConsumerRecord<byte[], byte[]> record) {
+        var header = record.headers().lastHeader(SEQUENCE);
+        return header == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Long.parseLong(new String(header.value(), UTF_8)));
     }
 
     /// Empty if there is none, or only another database's.
-    private Optional<ByteBuffer> lastCommitted(Admin admin) throws ExecutionException, InterruptedException {
-        var end = admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest()))
-                .partitionResult(PARTITION)
-                .get()
-                .offset();
+    private Optional<ByteBuffer> positionIn(ConsumerRecord<byte[], byte[]> record) {
+        var origin = record.headers().lastHeader(DATABASE);
+        return origin != null && Arrays.equals(origin.value(), database)
+                ? Optional.ofNullable(record.value())
+                        .filter(value -> value.length > 0)
+                        .map(ByteBuffer::wrap)
+                : Optional.empty();
+    }
+
+    /// This source's last record in each partition that has one.
+    private Collection<ConsumerRecord<byte[], byte[]>> lastCommitted(Admin admin)
+            throws ExecutionException, InterruptedException {
+        var ends = ends(admin);
         var settings = new HashMap<>(client);
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "relay-positions-" + source.name());
+        // Closing waits for the fetches at partitions that were read to their end.
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
         var deadline = System.nanoTime() + PATIENCE.toNanos();
         var key = key();
-        var found = Optional.<ByteBuffer>empty();
+        var found = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();
         try (var consumer = new KafkaConsumer<byte[], byte[]>(settings)) {
-            consumer.assign(List.of(PARTITION));
-            consumer.seekToBeginning(List.of(PARTITION));
-            while (consumer.position(PARTITION) < end) {
+            consumer.assign(ends.keySet());
+            consumer.seekToBeginning(ends.keySet());
+            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
                 if (System.nanoTime() > deadline) {
                     throw new TimeoutException("%s cannot be read to its end".formatted(NAME));
                 }
                 for (var record : consumer.poll(Duration.ofMillis(100))) {
                     if (Arrays.equals(record.key(), key)) {
-                        var origin = record.headers().lastHeader(DATABASE);
-                        found = origin != null && Arrays.equals(origin.value(), database)
-                                ? Optional.of(record.value())
-                                        .filter(value -> value.length > 0)
-                                        .map(ByteBuffer::wrap)
-                                : Optional.empty();
+                        found.put(record.partition(), record);
                     }
                 }
             }
         }
-        return found;
+        return found.values();
+    }
+
+    /// The broker that is asked may hear of a new topic a moment later than the one that created it.
+    private static Map<TopicPartition, Long> ends(Admin admin) throws ExecutionException, InterruptedException {
+        for (var attempt = 1; ; attempt++) {
+            try {
+                return Clients.highWatermarks(admin, NAME);
+            } catch (ExecutionException failed) {
+                if (attempt == LOOKS_FOR_NEW_TOPIC
+                        || !(failed.getCause() instanceof UnknownTopicOrPartitionException)) {
+                    throw failed;
+                }
+                Thread.sleep(BETWEEN_LOOKS);
+            }
+        }
     }
 }

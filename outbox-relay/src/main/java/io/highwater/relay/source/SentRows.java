@@ -5,18 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.OutboxRow;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -59,8 +54,8 @@ final class SentRows {
     private void read(String topic, Instant from) {
         try (var admin = Clients.admin(settings);
                 var consumer = Clients.consumer(settings, "relay-heal-" + source.name())) {
-            var ends = ends(admin, topic);
-            var firsts = offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
+            var ends = Clients.highWatermarks(admin, topic);
+            var firsts = Clients.offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
             ends.forEach((partition, end) -> {
                 var first = firsts.getOrDefault(partition, -1L);
                 if (first >= 0) {
@@ -79,25 +74,6 @@ final class SentRows {
         } catch (InterruptedException stopped) {
             throw new InterruptException(stopped);
         }
-    }
-
-    /// High watermarks: another source's open transaction must not hide the records behind it.
-    private static Map<TopicPartition, Long> ends(Admin admin, String topic)
-            throws ExecutionException, InterruptedException {
-        var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
-                .flatMap(description -> description.partitions().stream())
-                .map(info -> new TopicPartition(topic, info.partition()))
-                .toList();
-        return offsets(admin, partitions, OffsetSpec.latest());
-    }
-
-    private static Map<TopicPartition, Long> offsets(Admin admin, Iterable<TopicPartition> partitions, OffsetSpec spec)
-            throws ExecutionException, InterruptedException {
-        var asked = new HashMap<TopicPartition, OffsetSpec>();
-        partitions.forEach(partition -> asked.put(partition, spec));
-        var offsets = new HashMap<TopicPartition, Long>();
-        admin.listOffsets(asked).all().get().forEach((partition, found) -> offsets.put(partition, found.offset()));
-        return offsets;
     }
 
     private boolean note(ConsumerRecord<byte[], byte[]> record) {

@@ -98,7 +98,7 @@ class TransactionForwarderTest {
     private TransactionForwarder forwarder() {
         return new TransactionForwarder(
                 wire,
-                _ -> new ProducerRecord<>("positions", "position".getBytes(UTF_8), new byte[0]),
+                (_, _) -> new ProducerRecord<>("positions", "position".getBytes(UTF_8), new byte[0]),
                 new RowMapper(_ -> false),
                 _ -> presence,
                 new QuarantineRecords("outbox_quarantine", "orders"),
