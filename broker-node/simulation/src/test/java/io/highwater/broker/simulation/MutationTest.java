@@ -84,7 +84,7 @@ class MutationTest {
                         "end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "
                                 + "\"another node leads the partition now\"));",
                         "end(before, AppendOutcome.written(0, -1, 0));",
-                        6),
+                        26),
                 new Mutation(
                         "KAFKA-14704: the high watermark comes from an answer that says where logs diverge",
                         RUNTIME + "partition/Following.java",
@@ -139,7 +139,7 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
                         "shard.run(",
-                        61),
+                        225),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
@@ -163,7 +163,7 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "coordinator.onLoaded();",
                         "",
-                        1),
+                        5),
                 new Mutation(
                         "the offsets of an aborted transaction take effect",
                         CORE + "group/state/Offsets.java",
@@ -180,7 +180,7 @@ class MutationTest {
                         RUNTIME + "partition/FlushGroup.java",
                         "alarm.ringBy(Math.min(latestMs, linger.untilMs()));",
                         ALARM,
-                        2000),
+                        2036),
                 new Mutation(
                         "an answer to a follower lingers",
                         SERVER + "api/fetch/ReplicaSession.java",
