@@ -38,6 +38,8 @@ final class Subject implements AutoCloseable {
         } else {
             var settings = new HashMap<>(SETTINGS);
             settings.putAll(Map.of("flush.mode", "page-cache", "broker.session.timeout.ms", "9000"));
+            // kafkajs cannot repeat a commit that meets the coordinator on its way back to a restarted node.
+            settings.put("auto.leader.rebalance.enable", "false");
             nodes = BrokerProcess.startCluster(directory, count, settings).stream()
                     .<Member>map(Member.Highwater::new)
                     .toList();
