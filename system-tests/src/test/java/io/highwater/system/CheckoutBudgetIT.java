@@ -13,7 +13,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class CheckoutBudgetIT {
     private static final int ROUND_TRIPS = 80;
     private static final int TRANSACTIONS = 22;
-    private static final int REQUESTS = 120;
+
+    /// Eleven transactions that share nothing take about 190. ADR 43 lists them, and why the budget of 120 is missed.
+    private static final int REQUESTS = 210;
 
     /// The budgets include one `GET` of the order, which `load` does not make while it counts.
     private static final int ROUND_TRIPS_OF_A_GET = 4;

@@ -282,7 +282,9 @@ final class Processes {
 
     private List<String> java(String kind, String process) {
         var command = plainJava(kind, process);
-        command.add("-XX:TieredStopAtLevel=" + (settings.compilesFully() ? 4 : 1));
+        if (settings.compilesFully()) {
+            command.add("-XX:TieredStopAtLevel=4");
+        }
         // Ten JVMs take turns on the cores, and each turn begins without translated addresses. Only Linux has the
         // option.
         if (Files.exists(HUGE_PAGES)) {
