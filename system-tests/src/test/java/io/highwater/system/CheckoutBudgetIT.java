@@ -14,7 +14,10 @@ class CheckoutBudgetIT {
     private static final int ROUND_TRIPS = 80;
     private static final int TRANSACTIONS = 22;
 
-    /// Eleven transactions that share nothing take about 190. ADR 43 lists them, and why the budget of 120 is missed.
+    /// One for each of an order's twelve batches, and those of the sources' heartbeats.
+    private static final int CATALOG_QUERIES = 14;
+
+    /// Twelve transactions that share nothing take about 190. ADR 43 lists them, and why the budget of 120 is missed.
     private static final int REQUESTS = 210;
 
     /// The budgets include one `GET` of the order, which `load` does not make while it counts.
@@ -35,6 +38,7 @@ class CheckoutBudgetIT {
                 .as(report)
                 .isLessThanOrEqualTo(ROUND_TRIPS);
         assertThat(count("database transactions", report) + 1).as(report).isLessThanOrEqualTo(TRANSACTIONS);
+        assertThat(count("the relay's catalog queries", report)).as(report).isLessThanOrEqualTo(CATALOG_QUERIES);
         if (platform.cluster() instanceof BundledBrokers) {
             assertThat(count("requests to the brokers", report)).as(report).isLessThanOrEqualTo(REQUESTS);
         }

@@ -106,6 +106,7 @@ final class GapGuard implements AutoCloseable {
     /// @throws ForwardingFailedException if the events must not be sent
     @SuppressWarnings("unchecked") // The connector gives every event a HashMap.
     void admit(List<SourceRecord> events) {
+        progress.checksCatalog();
         try {
             if (!proof.admits(catalog.look(table))) {
                 throw new ForwardingFailedException(

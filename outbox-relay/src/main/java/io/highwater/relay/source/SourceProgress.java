@@ -25,6 +25,7 @@ final class SourceProgress implements ForwardingListener {
     private final Counter sentRows;
     private final Counter slotHeals;
     private final Counter heals;
+    private final Counter catalogChecks;
     private final Timer delivery;
     private final AtomicLong quarantinedRows = new AtomicLong();
     private volatile @Nullable Instant oldestPending;
@@ -48,10 +49,18 @@ final class SourceProgress implements ForwardingListener {
                 .description("Possible gaps in the stream, of any cause, that were answered by reading the table")
                 .tag("source", source.name())
                 .register(meters);
+        this.catalogChecks = Counter.builder("highwater.relay.catalog.checks")
+                .description("Queries that check the publication, one before each batch")
+                .tag("source", source.name())
+                .register(meters);
         this.delivery = Timer.builder("highwater.relay.delivery")
                 .description("From the writing of a row to its acknowledgement by the broker")
                 .tag("source", source.name())
                 .register(meters);
+    }
+
+    void checksCatalog() {
+        catalogChecks.increment();
     }
 
     @Override

@@ -15,11 +15,12 @@ import java.util.regex.Pattern;
 
 /// What a process has counted since its start, from its page of metrics.
 ///
-/// @param roundTrips   to PostgreSQL
-/// @param transactions in PostgreSQL
-/// @param requests     that a broker has answered, by API
-record Counters(long roundTrips, long transactions, Map<String, Long> requests) {
-    static final Counters NONE = new Counters(0, 0, Map.of());
+/// @param roundTrips    of a service to PostgreSQL
+/// @param transactions  of a service in PostgreSQL
+/// @param catalogChecks of the relay; each is a round trip and a read-only transaction
+/// @param requests      that a broker has answered, by API
+record Counters(long roundTrips, long transactions, long catalogChecks, Map<String, Long> requests) {
+    static final Counters NONE = new Counters(0, 0, 0, Map.of());
 
     private static final List<String> WITH_DATABASE = List.of(
             Ports.ORDER, Ports.INVENTORY, Ports.PAYMENT, Ports.SAGA, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER);
@@ -29,7 +30,7 @@ record Counters(long roundTrips, long transactions, Map<String, Long> requests) 
 
     /// Empty when the process does not answer; [#NONE] for one that counts nothing of this.
     static Optional<Counters> of(String process, Ports ports, HttpClient http) {
-        if (WITH_DATABASE.contains(process)) {
+        if (WITH_DATABASE.contains(process) || process.equals(Ports.RELAY)) {
             return read(http, ports.of(process), "/actuator/prometheus");
         }
         return ports.brokers().contains(process)
@@ -55,11 +56,13 @@ record Counters(long roundTrips, long transactions, Map<String, Long> requests) 
     static Counters parse(String page) {
         var roundTrips = 0L;
         var transactions = 0L;
+        var catalogChecks = 0L;
         var requests = new TreeMap<String, Long>();
         for (var sample = SAMPLE.matcher(page); sample.find(); ) {
             switch (sample.group(1)) {
                 case "highwater_jdbc_round_trips_total" -> roundTrips += number(sample.group(3));
                 case "highwater_jdbc_transactions_total" -> transactions += number(sample.group(3));
+                case "highwater_relay_catalog_checks_total" -> catalogChecks += number(sample.group(3));
                 case "highwater_requests_total" -> {
                     var api = API.matcher(String.valueOf(sample.group(2)));
                     if (api.find()) {
@@ -69,7 +72,7 @@ record Counters(long roundTrips, long transactions, Map<String, Long> requests) 
                 default -> {}
             }
         }
-        return new Counters(roundTrips, transactions, requests);
+        return new Counters(roundTrips, transactions, catalogChecks, requests);
     }
 
     private static long number(String text) {
@@ -80,7 +83,11 @@ record Counters(long roundTrips, long transactions, Map<String, Long> requests) 
     Counters since(Counters before) {
         var added = new TreeMap<String, Long>();
         requests.forEach((api, now) -> added.put(api, growth(before.requests.getOrDefault(api, 0L), now)));
-        return new Counters(growth(before.roundTrips, roundTrips), growth(before.transactions, transactions), added);
+        return new Counters(
+                growth(before.roundTrips, roundTrips),
+                growth(before.transactions, transactions),
+                growth(before.catalogChecks, catalogChecks),
+                added);
     }
 
     /// Less than before: the process was started again.

@@ -15,6 +15,7 @@ record Counts(Consumption before, Consumption after, int orders) {
     void print(PrintStream out) {
         var roundTrips = new TreeMap<String, Long>();
         var transactions = new TreeMap<String, Long>();
+        var catalogChecks = new TreeMap<String, Long>();
         var requests = new TreeMap<String, Long>();
         var switches = new TreeMap<String, Long>();
         var silent = new ArrayList<String>();
@@ -28,10 +29,12 @@ record Counts(Consumption before, Consumption after, int orders) {
             var counted = now.counters().get().since(then.counters().get());
             roundTrips.put(process, counted.roundTrips());
             transactions.put(process, counted.transactions());
+            catalogChecks.put(process, counted.catalogChecks());
             counted.requests().forEach((api, count) -> requests.merge(api, count, Long::sum));
         });
         print("round trips to PostgreSQL", roundTrips, out);
         print("database transactions", transactions, out);
+        print("the relay's catalog queries", catalogChecks, out);
         print("requests to the brokers", requests, out);
         print("context switches", switches, out);
         if (!silent.isEmpty()) {

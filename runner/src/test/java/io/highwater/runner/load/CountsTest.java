@@ -33,6 +33,17 @@ class CountsTest {
     }
 
     @Test
+    void theRelaysQueriesAreSummedOverItsSources() {
+        var relay = share(Optional.of(Counters.parse("""
+            highwater_relay_catalog_checks_total{source="orders"} 30.0
+            highwater_relay_catalog_checks_total{source="sagas"} 50.0
+            """)));
+
+        assertThat(report(Map.of(), Map.of("outbox-relay", relay)))
+                .isEqualToIgnoringWhitespace("the relay's catalog queries for an order 8.0 outbox-relay 8.0");
+    }
+
+    @Test
     void aProcessThatDidNotAnswerIsNamed() {
         assertThat(report(Map.of("order-service", share(Optional.empty())), Map.of("order-service", service("7", "1"))))
                 .startsWith("Not counted")
