@@ -50,7 +50,7 @@ public class PayOrders {
     /// transaction keeps. Locked order by order, two such transactions could wait for each other.
     ///
     /// @param orderIds orders whose payments will change
-    /// @param payers   customers whose new orders will be authorized. One who has no credit yet is not locked
+    /// @param payers   customers whose new orders will be authorized. A new customer has no credit to lock
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock(Set<UUID> orderIds, Set<String> payers) {
         var userIds = new HashSet<>(payers);

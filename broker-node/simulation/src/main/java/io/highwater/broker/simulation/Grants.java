@@ -3,7 +3,7 @@ package io.highwater.broker.simulation;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Who was last given each partition of a consumer group. A member that was removed reads on until it hears of that,
+/// The last receiver of each partition of a consumer group. A member that was removed reads on until it hears of that,
 /// so two readers prove nothing. The violation is a coordinator that still accepts the former one.
 final class Grants {
     private final Simulation simulation;

@@ -38,7 +38,7 @@ final class PipelinedConnection implements Call.Handler {
             case "rollback" -> rollBack(call);
             case "setAutoCommit" -> changeMode(call);
             case "close", "abort" -> pipeline.end();
-            // Who has the driver's connection can reach the server past the pipeline.
+            // Code with the driver's connection can reach the server past the pipeline.
             case "setSavepoint", "releaseSavepoint", "setSchema", "unwrap" -> pipeline.send();
             default -> {}
         }

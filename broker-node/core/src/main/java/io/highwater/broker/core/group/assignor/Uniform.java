@@ -107,7 +107,7 @@ final class Uniform {
         while (!donors.isEmpty() && donors.last().load - subscribers.first().load > 1) {
             var donor = donors.removeLast();
             var partitions = Objects.requireNonNull(held.get(donor));
-            // Who takes one has the fewest, and gives nothing in this round.
+            // A member that takes one has the fewest, and gives nothing in this round.
             donors.remove(subscribers.first());
             subscribers.remove(donor);
             giveToFirst(subscribers, partitions.remove());

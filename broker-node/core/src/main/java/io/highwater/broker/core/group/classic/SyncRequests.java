@@ -64,7 +64,7 @@ final class SyncRequests {
         if (request.generationId() != group.generation()) {
             return ErrorCode.ILLEGAL_GENERATION;
         }
-        // Who joined while this was a consumer group was told its own first protocol, and must only join again.
+        // A member from the time as a consumer group was told its own first protocol, and must only join again.
         var name = request.protocolName();
         var isOutdated = group.isPreparing()
                 && name != null

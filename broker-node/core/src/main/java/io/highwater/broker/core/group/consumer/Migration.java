@@ -100,7 +100,7 @@ final class Migration {
         return Optional.empty();
     }
 
-    /// In the middle of a cooperative rebalance, a member still uses partitions that are in nobody's assignment.
+    /// In the middle of a cooperative rebalance, a member still uses partitions that are in no assignment.
     private static void keepUntilRevoked(
             Roster<Subscriber, Partition> roster, Member<Subscriber, Partition> member, Set<Partition> owned) {
         var progress = member.progress();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. The kind of group computes a target assignment for that epoch ([#setTargets]).
 /// 3. Each member goes there in steps, one for each heartbeat ([#reconcile]). The others go on working meanwhile.
 ///
-/// Map of the file: who is asking; coming and going; the three steps; deadlines; answers; all records.
+/// Map of the file: the caller; coming and going; the three steps; deadlines; answers; all records.
 ///
 /// Source: KIP-848. Share groups (KIP-932) and streams groups (KIP-1071) have the same epochs and records.
 ///
@@ -49,7 +49,7 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
         this.effects = effects;
     }
 
-    // ---- who is asking
+    // ---- the caller
 
     /// Checks that a member is known. A static member is known by its instance id.
     public Optional<Refusal> checkIdentity(String memberId, @Nullable String instanceId) {

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.state;
 
-/// Who has sent a request.
+/// The sender of a request.
 public interface Caller {
     /// The host's number for the waiting request; every token is answered exactly once.
     long token();

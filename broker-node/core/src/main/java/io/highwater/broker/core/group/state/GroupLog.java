@@ -93,7 +93,7 @@ public final class GroupLog {
         return isFailing;
     }
 
-    /// Tries again what has failed. Requests set the pace of that: while nobody asks, nobody depends on the records.
+    /// Tries again what has failed. Requests set the pace of that: until one comes, no answer depends on them.
     public void retry() {
         if (!batches.isEmpty()) {
             isWanted = true;
@@ -115,7 +115,7 @@ public final class GroupLog {
         }
     }
 
-    /// Fails everybody who waits, and forgets the records.
+    /// Fails all that waits, and forgets the records.
     void abandon(ErrorCode error, long nowMs) {
         var waiting = takeWaiting();
         batches.clear();

@@ -88,7 +88,7 @@ class AssignorTest {
         }
     }
 
-    /// The smallest target of those who could have the partition.
+    /// The smallest target of the members that could have the partition.
     private static int fewest(
             List<List<Topic>> wishes, Map<String, SortedSet<Partition>> targets, Partition partition) {
         return IntStream.range(0, wishes.size())

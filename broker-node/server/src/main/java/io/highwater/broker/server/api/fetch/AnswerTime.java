@@ -21,7 +21,7 @@ record AnswerTime(long newsMs, long expiresMs) {
     /// What there is to tell, from the least to the most.
     enum Finding {
         NOTHING,
-        /// A new high watermark, or records that nobody waits for.
+        /// A new high watermark, or records that no request waits for.
         NEWS,
         /// Records, an error, or a deletion that a client waits for.
         URGENT;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
 /// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
 /// also waits for the rest of the producers' requests: see [Linger] and [AnswerTime]. A new high watermark and records
-/// that nobody waits for go with the next answer.
+/// that no request waits for go with the next answer.
 ///
 /// Thread-safety: owned by the shard of the connection; partitions report from theirs.
 /// Source: KIP-227 (sessions), KIP-903 (broker epochs).
@@ -135,7 +135,7 @@ final class ReplicaSession {
         boolean isThrottled;
         /// Whether records were read that go out by the [Trickle].
         boolean trickles;
-        /// Whether somebody waits for the records that were read.
+        /// Whether a request waits for the records that were read.
         boolean isAwaited;
 
         Followed(FetchTarget target) {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds the topics of consumers' regular expressions, among those that the consumer may describe. That happens in the
-/// background, and for each user one at a time, so that nobody's expressions hold up those of others. A search that
+/// background, and for each user one at a time, so that one user's expressions delay no other's. A search that
 /// is passed over is asked for again by the member's next heartbeat.
 ///
 /// Thread-safety: any thread.

@@ -45,7 +45,7 @@ public final class Leading implements Role {
     private final AppendWaiters coordinators;
 
     private final LowWatermark lowWatermark;
-    /// Nobody waits for the records from this offset on.
+    /// No request waits for the records from this offset on.
     private long deferredFrom = NOTHING_DEFERRED;
     /// What producers hear once this leadership is over.
     private @Nullable AppendOutcome end;
@@ -157,14 +157,14 @@ public final class Leading implements Role {
         return done(refusal);
     }
 
-    /// As [Partition#appendInternal], for a batch that nobody waits for. It wakes no follower: it goes with the next
+    /// As [Partition#appendInternal], for a batch that nothing waits for. It wakes no follower: it goes with the next
     /// answer to each, within `replica.fetch.wait.max.ms`, or after [#expedite].
     public CompletionStage<AppendOutcome> appendDeferred(ByteBuf batch) {
         deferredFrom = Math.min(deferredFrom, log.nextOffset());
         return write(batch, Partition.ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL);
     }
 
-    /// Somebody has begun to wait for all that is in the log.
+    /// A request has begun to wait for all that is in the log.
     public void expedite() {
         if (deferredFrom != NOTHING_DEFERRED) {
             deferredFrom = NOTHING_DEFERRED;

@@ -356,7 +356,7 @@ public final class Partition {
         }
     }
 
-    /// Whether somebody waits for followers to get the log from this offset on; see [Leading#appendDeferred].
+    /// Whether a request waits for followers to get the log from this offset on; see [Leading#appendDeferred].
     public boolean isAwaitedFrom(long offset) {
         return !(role instanceof Leading leading) || offset < leading.deferredFrom();
     }

@@ -9,6 +9,6 @@ public interface ReplicaWatch {
     /// The log has a new start, or this node is no longer the leader. Wakes a fetch as [#appended] does.
     void urgent();
 
-    /// The high watermark has moved, or the log has records that nobody waits for: they go with the next answer.
+    /// The high watermark has moved, or the log has records that no request waits for: they go with the next answer.
     void news();
 }
