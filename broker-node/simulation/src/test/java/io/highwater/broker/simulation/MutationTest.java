@@ -117,7 +117,7 @@ class MutationTest {
                         CORE + "group/membership/Roster.java",
                         "return !holders.containsKey(unit);",
                         "return true;",
-                        8),
+                        216),
                 new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",

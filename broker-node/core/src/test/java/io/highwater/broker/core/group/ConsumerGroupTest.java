@@ -72,9 +72,27 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void anAssignmentWithoutANewEpochIsRepeatedUntilItIsConfirmed() {
+        first.beat();
+        first.beat();
+        second.beat();
+
+        // Each of them loses its answer, and does not say so.
+        first.ask(first.request());
+        first.beat();
+        first.beat();
+        second.ask(second.request());
+        second.beat();
+
+        assertThat(first.partitions()).containsExactly("events-0", "events-1");
+        assertThat(second.partitions()).containsExactly("events-2", "events-3");
+        assertThat(second.beat().assignment()).isNull();
+    }
+
+    @Test
     void aMemberThatWaitsAsksOftenAtFirstAndLessOftenLater() {
         first.beat();
-        assertThat(second.beat().heartbeatIntervalMs()).isEqualTo(50);
+        assertThat(second.beat().heartbeatIntervalMs()).isEqualTo(500);
 
         host.pass(20_000);
 
@@ -259,7 +277,7 @@ class ConsumerGroupTest {
     void aRegularExpressionFollowsTheTopicsAndGoesWithItsLastMember() {
         first.topics = List.of();
         first.regex = "ev.*";
-        assertThat(first.beat().heartbeatIntervalMs()).isEqualTo(50);
+        assertThat(first.beat().heartbeatIntervalMs()).isEqualTo(500);
         first.resolve();
         first.beat();
         assertThat(first.owned).hasSize(4);

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves. A refusal changes no member.
 final class Heartbeats {
+    /// librdkafka takes the interval as the timeout of its next heartbeat, which may have to wait for an append.
+    private static final int SHORTEST_INTERVAL_MS = 500;
+
     private final Surroundings around;
     private final Migration migration;
 
@@ -121,7 +124,9 @@ final class Heartbeats {
         }
         var before = known.map(Member::progress).orElseGet(Progress::none);
         var member = group.advance(memberId, details, claim, nowMs);
-        var response = answer(group, member, needsAssignment(request, before, member.progress()), nowMs);
+        var isUnconfirmed = group.membership().mayHaveMissedAssignment(member, claim);
+        var response =
+                answer(group, member, isUnconfirmed || needsAssignment(request, before, member.progress()), nowMs);
         group.membership().whenWritten(member, nowMs, reply(caller, response));
         return Optional.empty();
     }
@@ -141,11 +146,14 @@ final class Heartbeats {
             ConsumerGroup group, Member<Subscriber, Partition> member, boolean withAssignment, long nowMs) {
         var isWaiting = !group.isSettled(member)
                 || group.planner().needsResolving(member.details().regex(), nowMs);
+        var regularMs = group.settings().heartbeatIntervalMs();
         var response = new ConsumerGroupHeartbeatResponse()
                 .memberId(member.id())
                 .memberEpoch(member.progress().epoch())
-                .heartbeatIntervalMs(group.membership()
-                        .pace(member, isWaiting, group.settings().heartbeatIntervalMs(), nowMs));
+                .heartbeatIntervalMs(Math.clamp(
+                        group.membership().pace(member, isWaiting, regularMs, nowMs),
+                        Math.min(SHORTEST_INTERVAL_MS, regularMs),
+                        regularMs));
         if (withAssignment) {
             response.assignment(new ConsumerGroupHeartbeatResponse.Assignment()
                     .topicPartitions(Partition.byTopic(

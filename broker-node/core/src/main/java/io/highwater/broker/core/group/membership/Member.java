@@ -19,6 +19,9 @@ public final class Member<D extends Details, U extends Comparable<U>> {
     /// Since when its heartbeats have found something to wait for.
     long waitingSinceMs = NEVER;
 
+    /// Its assignment has changed within one epoch, and it has not said yet that it uses the new one.
+    boolean isUnconfirmed;
+
     Member(String id, D details) {
         this.id = id;
         this.details = details;

@@ -159,6 +159,8 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     public void reconcile(Member<D, U> member, Set<U> target, Claim<U> claim, long nowMs) {
         var next = member.progress.toward(roster.targetEpoch(), target, roster::isFree, claim);
         if (!next.equals(member.progress)) {
+            member.isUnconfirmed |=
+                    next.epoch() == member.progress.epoch() && !next.assigned().equals(member.progress.assigned());
             setProgress(member, next);
             excuse(member);
             if (next.state() == Progress.State.UNREVOKED) {
@@ -219,6 +221,14 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
         member.waitingSinceMs = Math.min(member.waitingSinceMs, nowMs);
         var shortestMs = Math.max(SHORTEST_INTERVAL_MS, roster.size() / HEARTBEATS_PER_MS);
         return (int) Math.min(intervalMs, Math.max(shortestMs, (nowMs - member.waitingSinceMs) / WAITED_PER_INTERVAL));
+    }
+
+    /// Whether a member may have missed a change that its epoch would not show. librdkafka does not say that it has
+    /// lost an answer, so such an assignment is repeated until the member names it as its own.
+    public boolean mayHaveMissedAssignment(Member<D, U> member, Claim<U> claim) {
+        member.isUnconfirmed =
+                member.isUnconfirmed && !member.progress.assigned().keySet().equals(claim.owned());
+        return member.isUnconfirmed;
     }
 
     /// Goes on when the member's own records are written. It does not wait for what has changed for others since.
