@@ -495,7 +495,7 @@ public final class ClassicGroup implements GroupKind {
     }
 
     /// For an empty group, that is when its last member left. For simple consumers, and for topics that an active group
-    /// no longer reads, it is the time of the commit.
+    /// does not read, it is the time of the commit.
     @Override
     public OptionalLong retentionBaseMs(long commitTimestampMs) {
         if (protocolType == null) {

@@ -134,7 +134,7 @@ final class Migration {
 
     // ---- downgrade
 
-    /// The group must not be used afterwards if it is no longer [ConsumerGroup#isInForce].
+    /// After a downgrade [ConsumerGroup#isInForce] is false, and `group` must not be used.
     void downgradeIfAllAreClassic(ConsumerGroup group, long nowMs) {
         var roster = group.roster();
         if (group.isEmpty()

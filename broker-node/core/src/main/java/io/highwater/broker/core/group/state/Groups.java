@@ -131,7 +131,7 @@ public final class Groups {
         return List.copyOf(byId.values());
     }
 
-    /// Forgets everything. Whoever waits for a record is told the error.
+    /// Forgets everything. Each request that waits for a record gets the error.
     public void clear(ErrorCode error, long nowMs) {
         all().forEach(group -> group.log().abandon(error, nowMs));
         changed.addAll(byId.keySet());
