@@ -37,29 +37,8 @@ COPY console console
 COPY runner runner
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     mvn package --also-make --projects order-service,inventory-service,payment-service,saga-orchestrator,notification-service,outbox-relay,order-insights,connect-worker,console,runner
-# What changes rarely and is large in layers of its own: libraries that all services have, one service's libraries.
-RUN <<END
-    set -eu
-    services="order-service inventory-service payment-service saga-orchestrator notification-service outbox-relay order-insights"
-    for service in $services; do
-        java -Djarmode=tools -jar "$service/target/$service.jar" extract --layers --destination "/layers/$service"
-        mv "/layers/$service/application/$service.jar" "/layers/$service/application/service.jar"
-    done
-    mkdir -p /layers/shared/lib
-    for library in /layers/order-service/dependencies/lib/*; do
-        name=$(basename "$library")
-        users=$(ls /layers/*/dependencies/lib/"$name" | wc -l)
-        if [ "$users" = "$(echo $services | wc -w)" ]; then
-            cp -p "$library" /layers/shared/lib/
-            rm /layers/*/dependencies/lib/"$name"
-        fi
-    done
-    java -Djarmode=tools -jar connect-worker/target/connect-worker.jar extract --destination /layers/connect-worker
-    java -Djarmode=tools -jar console/target/console.jar extract --destination /layers/console
-    mkdir -p /layers/runner/lib
-    cp -p runner/target/runner.jar /layers/runner/
-    cp -p runner/target/lib/files-* runner/target/lib/jackson-* runner/target/lib/kafka-* runner/target/lib/picocli-* runner/target/lib/postgresql-* runner/target/lib/slf4j-* /layers/runner/lib/
-END
+COPY infrastructure/docker/extract-layers ./
+RUN bash extract-layers /layers
 
 FROM eclipse-temurin:25-jre AS runtime
 RUN groupadd --gid 10001 highwater \

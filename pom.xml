@@ -717,6 +717,7 @@
                 <chaos.seconds>600</chaos.seconds>
                 <folders.all>true</folders.all>
                 <gaps.all>true</gaps.all>
+                <images.all>true</images.all>
               </systemPropertyVariables>
             </configuration>
           </plugin>

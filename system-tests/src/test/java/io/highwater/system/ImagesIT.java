@@ -1,0 +1,118 @@
+package io.highwater.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Each program starts from exactly the files that its image gets.
+class ImagesIT {
+    @TempDir
+    private static Path work;
+
+    @BeforeAll
+    static void extractLayers() throws Exception {
+        Image.extractLayers(work, Boolean.getBoolean("images.all") ? "all" : "runner");
+    }
+
+    @Test
+    void theRunnerLacksOnlyTheServersThatHaveContainers() throws IOException {
+        assertThat(Image.of(work, "runner").missingLibraries())
+                .allMatch(library -> library.matches("lib/embedded-(postgres-binaries|redis)-.*"));
+    }
+
+    @Test
+    void theRunnerMakesSecretsAndTokens() throws Exception {
+        var runner = Image.of(work, "runner");
+
+        Image.run(runner.command(List.of(), "secure-containers", "--data", "data"));
+
+        assertThat(Image.run(runner.command(List.of(), "token", "--data", "data")))
+                .containsPattern("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
+    }
+
+    /// It makes all its beans, and ends before it needs another process.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "order-service",
+                "inventory-service",
+                "payment-service",
+                "saga-orchestrator",
+                "notification-service",
+                "outbox-relay",
+                "order-insights",
+                "console"
+            })
+    @EnabledIfSystemProperty(named = "images.all", matches = "true", disabledReason = "needs -Dimages.all=true")
+    void aSpringApplicationStarts(String program) throws Exception {
+        var image = Image.of(work, program);
+
+        var output = Image.run(image.command(
+                List.of("-Dspring.context.exit=onRefresh"),
+                "--spring.flyway.enabled=false",
+                "--highwater.schema.mode=none",
+                "--highwater.postgres.port=" + freePort(),
+                "--highwater.bootstrap-servers=127.0.0.1:" + freePort()));
+
+        assertThat(image.missingLibraries()).isEmpty();
+        assertThat(output).doesNotContain("ClassNotFoundException", "NoClassDefFoundError");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "images.all", matches = "true", disabledReason = "needs -Dimages.all=true")
+    void theConnectWorkerBecomesHealthyOnTheBroker() throws Exception {
+        var address = "127.0.0.1:" + freePort();
+        var port = String.valueOf(freePort());
+        var image = Image.of(work, "connect-worker");
+        assertThat(image.missingLibraries()).isEmpty();
+        var worker = image.command(List.of());
+        worker.environment()
+                .putAll(Map.of(
+                        "HIGHWATER_BOOTSTRAP_SERVERS", address,
+                        "SERVER_PORT", port,
+                        "HIGHWATER_CONNECT_OUTBOX_MODE", "none"));
+        var broker = Image.of(work, "broker").command(List.of(), "--environment");
+        broker.environment()
+                .putAll(Map.of(
+                        "KAFKA_LISTENERS", "PLAINTEXT://" + address,
+                        "KAFKA_LOG_DIRS", "data",
+                        "KAFKA_HIGHWATER_HTTP_PORT", "-1"));
+
+        var processes = List.of(broker.start(), worker.start());
+
+        try {
+            var health = URI.create("http://127.0.0.1:" + port + "/health").toURL();
+            await().atMost(Duration.ofMinutes(5))
+                    .failFast(() -> assertThat(processes)
+                            .as(Files.readString(image.output()))
+                            .allMatch(Process::isAlive))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() ->
+                            assertThat(health.openStream()).asString(UTF_8).contains("\"healthy\""));
+        } finally {
+            processes.forEach(process -> process.destroyForcibly().onExit().join());
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}
