@@ -1,7 +1,7 @@
 highwater:
   database: notifications
   jdbc:
-    pipeline: true
+    metrics: true
   rest:
     customer-routes: GET /notifications, /users/*/preferences
     # Twilio signs its reports, and the controller checks that.

@@ -253,7 +253,7 @@ class NotificationsIT {
                 .hasSize(1);
     }
 
-    /// The messages of an event share them. The listener adds a round trip for the inbox.
+    /// The messages of an event share them. The listener adds two round trips: the inbox, and the commit check.
     @Test
     void anEventTakesTwoTransactions() {
         var meters = processes.meters();
@@ -266,8 +266,8 @@ class NotificationsIT {
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
         };
 
-        // Earlier deliveries, what is due, commit; the leases, what is due, commit.
-        new Trips(6, 2).assertTakenBy(meters, notify);
+        // Earlier deliveries, what is due, commit; the leases, what is due, commit; and six writes.
+        new Trips(12, 2).assertTakenBy(meters, notify);
     }
 
     @Test

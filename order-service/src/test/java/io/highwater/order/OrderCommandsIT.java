@@ -75,11 +75,11 @@ class OrderCommandsIT {
     }
 
     @Test
-    void anOrderTakesTenRoundTrips(@Autowired ChangeOrder change, @Autowired MeterRegistry meters) {
-        new Trips(10, 3).assertTakenBy(meters, () -> {
+    void anOrderTakesTwentyRoundTrips(@Autowired ChangeOrder change, @Autowired MeterRegistry meters) {
+        new Trips(20, 3).assertTakenBy(meters, () -> {
             var order = UUID.randomUUID();
-            placeOrder.handle(order, "bob", List.of(new PlaceOrder.Item("book", 1))); // prices, commit
-            change.confirm(order); // order, lines, history, commit
+            placeOrder.handle(order, "bob", List.of(new PlaceOrder.Item("book", 1))); // prices, the writes, commit
+            change.confirm(order); // order, lines, history, the writes, commit
             change.ship(order);
         });
     }

@@ -81,9 +81,10 @@ class SharedDatabaseIT {
     }
 
     @Test
-    void aMessageTakesThreeRoundTrips() {
-        // Twice inbox, saga and commit. In between, the test asks for the saga's id.
-        new Trips(3 + 1 + 3, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
+    void aStartTakesFiveRoundTripsAndAReplySix() {
+        // Inbox, saga, timeline, outbox and commit; a reply reads the saga first.
+        // In between, the test asks for the saga's id.
+        new Trips(5 + 1 + 6, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
             var placed = UUID.randomUUID();
             first.receiveTogether("saga_replies", new StockReserved(first.place(placed), placed));
         });

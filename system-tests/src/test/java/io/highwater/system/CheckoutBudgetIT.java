@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// counts, but more orders share a batch. The tests of each service hold the counts of a message that comes alone.
 @ExtendWith(PlatformLifecycle.class)
 class CheckoutBudgetIT {
-    private static final int ROUND_TRIPS = 80;
+    private static final int ROUND_TRIPS = 160;
     private static final int TRANSACTIONS = 22;
 
     /// One for each of an order's twelve batches, and those of the sources' heartbeats.

@@ -73,13 +73,13 @@ class ReserveOrdersIT {
     }
 
     @Test
-    void anOrderTakesEightRoundTrips(@Autowired MeterRegistry meters) {
+    void anOrderTakesSeventeenRoundTrips(@Autowired MeterRegistry meters) {
         countStock.handle(sku, 1000);
 
-        new Trips(8, 2).assertTakenBy(meters, () -> {
+        new Trips(17, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            orders.reserve(id, id, demand(1)); // step, reservation, stock, commit
-            orders.ship(id); // reservation, its lines, stock, commit
+            orders.reserve(id, id, demand(1)); // step, reservation, stock, the writes, commit
+            orders.ship(id); // reservation, its lines, stock, the writes, commit
         });
     }
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The outbox as a table of the service's own database, `outbox_event`.
 public final class JdbcOutbox implements Outbox {
     private static final String INSERT = """
-        /* pipelined */ INSERT INTO outbox_event
+        INSERT INTO outbox_event
             (id, topic, message_key, type, source, subject, payload, traceparent, tracestate, correlation_id,
              causation_id)
         SELECT id::uuid, topic, message_key, type, :source, subject, payload, traceparent, tracestate, correlation_id,

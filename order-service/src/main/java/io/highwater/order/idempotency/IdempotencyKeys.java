@@ -43,7 +43,6 @@ public class IdempotencyKeys {
         }
         var answer = action.get();
         jdbc.sql("""
-            /* pipelined */
             UPDATE idempotency_key SET response = :response WHERE key = :key AND user_id = :userId\
             """)
                 .param("response", answer)

@@ -34,7 +34,6 @@ public interface Credits extends Repository<Credit, String> {
 
     @Modifying
     @Query(nativeQuery = true, value = """
-        /* pipelined */
         INSERT INTO customer (user_id, limit_cents) VALUES (:userId, :limitCents) ON CONFLICT DO NOTHING\
         """)
     void createUnlessThere(String userId, long limitCents);

@@ -75,11 +75,11 @@ class PayOrdersIT {
     }
 
     @Test
-    void theOrderOfANewCustomerTakesNineRoundTrips(@Autowired MeterRegistry meters) {
-        new Trips(9, 2).assertTakenBy(meters, () -> {
+    void theOrderOfANewCustomerTakesTwentyRoundTrips(@Autowired MeterRegistry meters) {
+        new Trips(20, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            orders.authorize(id, id, "new-" + id, 1); // step, payment, credit, the new credit, commit
-            orders.capture(id, id); // step, payment, credit, commit
+            orders.authorize(id, id, "new-" + id, 1); // step, payment, credit, the new credit, the writes, commit
+            orders.capture(id, id); // step, payment, credit, the writes, commit
         });
     }
 

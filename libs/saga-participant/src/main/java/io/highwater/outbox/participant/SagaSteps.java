@@ -132,7 +132,6 @@ public class SagaSteps {
     /// The rows are there. An upsert needs no join, whose plan would depend on their number and be made for each call.
     private void store(List<Done> steps) {
         jdbc.sql("""
-            /* pipelined */
             INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)
             SELECT saga_id::uuid, step, reply_id::uuid, reply_type, reply
             FROM unnest(:sagas, :steps, :ids, :types, :replies) AS done (saga_id, step, reply_id, reply_type, reply)

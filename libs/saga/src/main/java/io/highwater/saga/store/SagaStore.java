@@ -166,7 +166,7 @@ public final class SagaStore {
 
     private void insert(List<Line> lines) {
         jdbc.sql("""
-            /* pipelined */ INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
             SELECT saga_id::uuid, at::timestamptz, what, actor, step, detail
             FROM unnest(:sagas, :times, :whats, :actors, :steps, :details)
                 AS entry (saga_id, at, what, actor, step, detail)\

@@ -6,22 +6,16 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/// Connections to PostgreSQL that hold some writes of a transaction back, and send them in one round trip with the next
-/// query or the commit. The server runs all statements in the order in which they were executed here.
+/// Hands out the connections of its target as they are.
 ///
-/// Two kinds of prepared statements are held:
+/// Thread-safety: any thread.
 ///
-/// - a small JDBC batch, which is how Hibernate writes entities. Not one with `AND`: its row count may be an optimistic
-///   lock;
-/// - an update that begins with the comment `/* pipelined */`.
-///
-/// Their row count is [java.sql.Statement#SUCCESS_NO_INFO], and their failure is thrown by the call that sends them.
-///
-/// Thread-safety: any thread; a connection belongs to one at a time.
+/// @deprecated use the target
+@Deprecated
 public final class PipelinedDataSource extends DelegatingDataSource {
     private final LongAdder transactions;
 
-    /// @param transactions counts those that reach the server. A statement outside of a transaction is one
+    /// @param transactions counts the connections that are asked for
     public PipelinedDataSource(DataSource target, LongAdder transactions) {
         super(target);
         this.transactions = transactions;
@@ -29,11 +23,13 @@ public final class PipelinedDataSource extends DelegatingDataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        return PipelinedConnection.of(super.getConnection(), transactions);
+        transactions.increment();
+        return super.getConnection();
     }
 
     @Override
     public Connection getConnection(String username, String password) throws SQLException {
-        return PipelinedConnection.of(super.getConnection(username, password), transactions);
+        transactions.increment();
+        return super.getConnection(username, password);
     }
 }

@@ -1,5 +1,4 @@
-/// Saves round trips to PostgreSQL: writes whose result is not read are sent with the next query or with the commit.
-/// Start at [io.highwater.outbox.pipeline.PipelinedDataSource].
+/// Counts round trips to PostgreSQL: [io.highwater.outbox.pipeline.CountingSockets].
 @NullMarked
 package io.highwater.outbox.pipeline;
 

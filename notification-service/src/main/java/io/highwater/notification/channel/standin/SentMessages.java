@@ -58,7 +58,7 @@ public final class SentMessages implements ProviderRecords {
     public void store() {
         var notes = List.copyOf(unstored);
         if (!notes.isEmpty()) {
-            statement("/* pipelined */ " + INSERT, notes).update();
+            statement(INSERT, notes).update();
             AfterCommit.run(() -> notes.forEach(unstored::remove));
         }
     }
