@@ -2,10 +2,14 @@ package io.highwater.notification.channel;
 
 import java.util.UUID;
 
-/// Port: hears of messages that a provider took and then could not deliver.
+/// Port: hears what became of messages that a provider took.
 public interface DeliveryReports {
-    /// Does nothing when the delivery is not known, or has gone on since.
+    /// For a report that does not say which attempt it is about.
+    int LATEST_ATTEMPT = 0;
+
+    /// Does nothing when the delivery is not known, or the report says nothing new.
     ///
-    /// @param result never [SendResult.Sent]
-    void undelivered(UUID deliveryId, SendResult result);
+    /// @param attempt the one that sent the message, as in [OutboundMessage], or [#LATEST_ATTEMPT]
+    /// @param result  [SendResult.Sent] when it has arrived; never [SendResult.Unknown]
+    void heard(UUID deliveryId, int attempt, SendResult result);
 }

@@ -5,7 +5,12 @@ public sealed interface LookUp {
     /// It did; `reference` is the provider's own name for it.
     record Found(String reference) implements LookUp {}
 
-    /// It did not.
+    /// The provider took it, and could not deliver it.
+    ///
+    /// @param result what that means; neither [SendResult.Sent] nor [SendResult.Unknown]
+    record Failed(SendResult result) implements LookUp {}
+
+    /// The provider has not got it.
     record NotFound() implements LookUp {}
 
     /// The provider cannot say now.

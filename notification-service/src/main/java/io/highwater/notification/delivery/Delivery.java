@@ -1,5 +1,6 @@
 package io.highwater.notification.delivery;
 
+import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.delivery.Attempt.Outcome;
 import io.highwater.outbox.persistence.Aggregate;
@@ -114,15 +115,33 @@ public class Delivery extends Aggregate<UUID> {
         }
     }
 
-    /// The provider had taken it, and now says that it could not deliver it: no better than if it had refused it.
+    /// The provider reports on a message that it had taken. A failure is no better than a refusal, and either result
+    /// ends a doubt. A report that overtakes the provider's answer ends the lease, so the answer is not stored.
     ///
-    /// @throws IllegalStateException when it was not sent
-    public void onReport(SendResult result, Instant now, RetryPolicy retries) {
-        if (status != DeliveryStatus.SENT) {
-            throw new IllegalStateException("no report is expected while " + status);
+    /// @param attempt the one that sent the message, or [DeliveryReports#LATEST_ATTEMPT]
+    /// @return false when the report says nothing new, and the delivery stays as it is
+    public boolean onReport(int attempt, SendResult result, Instant now, RetryPolicy retries) {
+        var mayHaveGoneOut = status == DeliveryStatus.SENT || inDoubt || lease != null;
+        var isNews = result instanceof SendResult.Sent ? inDoubt : mayHaveGoneOut;
+        if (!isNews || (attempt != DeliveryReports.LATEST_ATTEMPT && hasFailedSince(attempt))) {
+            return false;
         }
-        status = DeliveryStatus.RETRYING;
+        var before = status;
+        if (before != DeliveryStatus.PENDING) {
+            status = DeliveryStatus.RETRYING;
+        }
         on(result, now, retries);
+        if (before == DeliveryStatus.PARKED && !status.hasEnded()) {
+            status = DeliveryStatus.PARKED; // It is in the hands of an operator.
+        }
+        return true;
+    }
+
+    /// Then the fate of that attempt's message is known, and what has gone out since is another message.
+    private boolean hasFailedSince(int attempt) {
+        return history.stream()
+                .filter(each -> each.number() >= attempt)
+                .anyMatch(each -> each.outcome() != Outcome.SENT && each.outcome() != Outcome.UNKNOWN);
     }
 
     /// An attempt was cut off: its process ended before the outcome was stored. The next one is made in the

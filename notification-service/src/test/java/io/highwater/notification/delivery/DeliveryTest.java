@@ -72,7 +72,47 @@ class DeliveryTest {
         assertThat(onReport(sent(), new SendResult.Permanent("no such phone")).status())
                 .isEqualTo(DeliveryStatus.UNDELIVERABLE);
         assertThat(onReport(sent(), BUSY).status()).isEqualTo(DeliveryStatus.RETRYING);
-        assertThatThrownBy(() -> onReport(pending(), BUSY)).isInstanceOf(IllegalStateException.class);
+        assertThat(onReport(pending(), BUSY).attempts()).isZero();
+    }
+
+    @Test
+    void aReportEndsADoubt() {
+        var failed = onReport(on(pending(), SILENT), BUSY);
+
+        assertThat(failed.status()).isEqualTo(DeliveryStatus.RETRYING);
+        assertThat(failed.inDoubt()).isFalse();
+        assertThat(onReport(cutOff(pending(), BASE), BUSY).status()).isEqualTo(DeliveryStatus.DEAD_LETTERED);
+        assertThat(onReport(on(pending(), SILENT), new SendResult.Sent("ref")).status())
+                .isEqualTo(DeliveryStatus.SENT);
+    }
+
+    @Test
+    void aReportThatOvertakesTheAnswerTakesItsPlace() {
+        var delivery = pending();
+        delivery.lease(lease());
+
+        onReport(delivery, new SendResult.Permanent("no such phone"));
+
+        assertThat(delivery.status()).isEqualTo(DeliveryStatus.UNDELIVERABLE);
+        assertThat(delivery.lease()).isEmpty();
+    }
+
+    @Test
+    void aRepeatedReportSaysNothingAboutTheNextMessage() {
+        var sentAgain = on(onReport(sent(), BUSY), new SendResult.Sent("second"));
+
+        assertThat(onReport(sentAgain, BUSY).status()).isEqualTo(DeliveryStatus.SENT);
+        assertThat(sentAgain.onReport(3, BUSY, NOW, retries)).isTrue();
+    }
+
+    @Test
+    void aReportDoesNotTakeAParkedDeliveryFromItsOperator() {
+        var parked = on(retrying(2), SILENT);
+
+        parked.onReport(3, new SendResult.Retryable("queue", Optional.empty(), Duration.ofHours(10)), NOW, retries);
+
+        assertThat(parked.status()).isEqualTo(DeliveryStatus.PARKED);
+        assertThat(parked.inDoubt()).isFalse();
     }
 
     @Test
@@ -193,7 +233,7 @@ class DeliveryTest {
     }
 
     private Delivery onReport(Delivery delivery, SendResult result) {
-        delivery.onReport(result, NOW, retries);
+        delivery.onReport(1, result, NOW, retries);
         return delivery;
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Both providers fail in every way they can while events keep coming, and recover.
 class ProviderFaultsIT {
@@ -113,6 +114,24 @@ class ProviderFaultsIT {
                 .untilAsserted(() -> assertThat(deliveries(List.of(user)))
                         .containsExactlyInAnyOrder("UNDELIVERABLE not delivered 30005", "SENT "));
         assertThat(orders(user, "device-" + user.number())).isNotEmpty();
+    }
+
+    /// An earlier release named no attempt in the address.
+    @ParameterizedTest
+    @ValueSource(strings = {"&attempt=1", ""})
+    void aReportCountsWhileItsSmsIsInDoubt(String attempt) throws Exception {
+        var user = User.next();
+        var id = UUID.randomUUID();
+        processes.jdbc().sql("""
+            INSERT INTO delivery (id, event_id, event_type, order_id, user_id, channel, address, subject, body,
+                traceparent, status, attempts, in_doubt, created_at, due_at)
+            VALUES (:id, :user, 'OrderShipped.v1', :id, :user, 'SMS', '+15550000100', '', 'Shipped',
+                '', 'RETRYING', 1, true, now(), now() + interval '1 day')\
+            """).param("id", id).param("user", user.id()).update();
+
+        report(new Taken("SM1", "", "", RealProcesses.REPORTS + "?delivery=" + id + attempt), "secret");
+
+        assertThat(deliveries(List.of(user))).containsExactly("UNDELIVERABLE not delivered 30005");
     }
 
     /// As Twilio reports it and signs that: the address and all fields in order.

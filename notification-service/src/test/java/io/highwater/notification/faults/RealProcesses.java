@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Their database is another one than that of the other tests, whose workers would take their deliveries.
 final class RealProcesses implements AutoCloseable {
     /// Where Twilio believes the worker to be.
-    private static final String REPORTS = "https://shop.example/providers/sms/reports";
+    static final String REPORTS = "https://shop.example/providers/sms/reports";
 
     private static final long RELAY_PAUSE_MS = 50;
 

@@ -152,6 +152,7 @@ final class GuardedProvider {
         var answer = inTime(() -> provider.lookUp(message), LookUp.CannotTell::new);
         return switch (answer) {
             case LookUp.Found(String reference) -> new SendResult.Sent(reference);
+            case LookUp.Failed(SendResult result) -> result;
             case LookUp.NotFound _ -> sendInTime(message);
             case LookUp.CannotTell(String cause) -> new SendResult.Unknown("still in doubt: " + cause);
         };

@@ -13,6 +13,7 @@ import io.highwater.notification.channel.http.FailedCallException;
 import io.highwater.notification.channel.http.HttpResults;
 import io.highwater.notification.channel.http.SingleCall;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,8 +51,8 @@ public final class TwilioProvider implements Provider {
         try {
             var creator = Message.creator(
                     new PhoneNumber(message.address()), new PhoneNumber(settings.from()), message.body());
-            settings.reportsOn(message.deliveryId()).ifPresent(creator::setStatusCallback);
-            return new SendResult.Sent(String.valueOf(creator.create(client).getSid()));
+            settings.reportsOn(message).ifPresent(creator::setStatusCallback);
+            return TwilioStatuses.resultOf(creator.create(client));
         } catch (FailedCallException e) {
             return e.result();
         } catch (TwilioException _) { // accepted, in words that the SDK does not understand
@@ -69,13 +70,12 @@ public final class TwilioProvider implements Provider {
                     .setTo(new PhoneNumber(message.address()))
                     .pageSize(PAGE)
                     .read(client);
-            return StreamSupport.stream(sent.spliterator(), false)
+            var copies = StreamSupport.stream(sent.spliterator(), false)
                     .takeWhile(candidate -> candidate.getDateCreated() == null
                             || !candidate.getDateCreated().toInstant().isBefore(from))
-                    .filter(candidate -> isCopy(message, candidate.getBody()))
-                    .findFirst()
-                    .<LookUp>map(found -> new LookUp.Found(found.getSid()))
-                    .orElseGet(LookUp.NotFound::new);
+                    .filter(candidate -> !TwilioStatuses.isInbound(candidate) && isCopy(message, candidate.getBody()))
+                    .map(TwilioStatuses::resultOf);
+            return verdictOn(copies.iterator());
         } catch (FailedCallException | TwilioException e) {
             return new LookUp.CannotTell(e.getClass().getSimpleName());
         }
@@ -84,6 +84,21 @@ public final class TwilioProvider implements Provider {
     @Override
     public Duration settledAfter() {
         return settings.listLag();
+    }
+
+    /// One copy that has not failed is enough, and no further page is read. Otherwise the newest failure counts.
+    private static LookUp verdictOn(Iterator<SendResult> copies) {
+        LookUp verdict = new LookUp.NotFound();
+        while (copies.hasNext()) {
+            var copy = copies.next();
+            if (copy instanceof SendResult.Sent(String reference)) {
+                return new LookUp.Found(reference);
+            }
+            if (verdict instanceof LookUp.NotFound) {
+                verdict = new LookUp.Failed(copy);
+            }
+        }
+        return verdict;
     }
 
     /// Twilio puts words of its own before the text of a trial account, and drops space at the ends.

@@ -35,6 +35,8 @@ final class TwilioRefusals implements Refusals {
     static SendResult ofReport(String code) {
         var cause = ("not delivered " + code).strip();
         return of(code.matches("[0-9]{1,9}") ? Integer.parseInt(code) : 0, cause, Optional.empty())
+                // Whatever failed at Twilio, the status has ended the doubt.
+                .map(result -> result instanceof SendResult.Unknown ? new SendResult.Retryable(cause) : result)
                 .orElseGet(() -> new SendResult.Permanent(cause));
     }
 

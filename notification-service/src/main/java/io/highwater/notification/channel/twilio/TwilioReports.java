@@ -1,5 +1,6 @@
 package io.highwater.notification.channel.twilio;
 
+import com.twilio.rest.api.v2010.account.Message;
 import com.twilio.security.RequestValidator;
 import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.mode.WorkerMode;
@@ -9,8 +10,8 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -29,8 +30,6 @@ import org.springframework.web.bind.annotation.RestController;
 @EnableConfigurationProperties(TwilioSettings.class)
 @RestController
 class TwilioReports {
-    private static final Set<String> NOT_DELIVERED = Set.of("undelivered", "failed");
-
     private final DeliveryReports reports;
     private final RequestValidator signatures;
     private final URI address;
@@ -49,24 +48,30 @@ class TwilioReports {
                 String.valueOf(Objects.requireNonNull(settings.statusCallback()).getHost()));
     }
 
-    /// @param report all fields, those of the query included
+    /// @param attempt absent for a message that an earlier release has sent
+    /// @param report  all fields, those of the query included
     @PostMapping("/providers/sms/reports")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void report(
             @RequestParam(TwilioSettings.DELIVERY) UUID deliveryId,
+            @RequestParam(name = TwilioSettings.ATTEMPT, required = false) @Nullable Integer attempt,
             @RequestParam Map<String, String> report,
             @RequestHeader(name = "X-Twilio-Signature", defaultValue = "") String signature) {
-        var signed = TwilioSettings.reportsOn(address, deliveryId).toString();
+        var signed = TwilioSettings.reportsOn(address, deliveryId, attempt).toString();
         var form = new HashMap<>(report);
         form.remove(TwilioSettings.DELIVERY);
+        form.remove(TwilioSettings.ATTEMPT);
         if (!signatures.validate(signed, form, signature)) {
             throw new RefusedRequestException(
                     HttpStatus.FORBIDDEN,
                     "X-Twilio-Signature",
                     "must be Twilio's signature of this report for " + address);
         }
-        if (NOT_DELIVERED.contains(report.getOrDefault("MessageStatus", ""))) {
-            reports.undelivered(deliveryId, TwilioRefusals.ofReport(report.getOrDefault("ErrorCode", "")));
-        }
+        TwilioStatuses.endOf(
+                        Message.Status.forValue(report.getOrDefault("MessageStatus", "")),
+                        report.getOrDefault("MessageSid", ""),
+                        report.getOrDefault("ErrorCode", ""))
+                .ifPresent(result -> reports.heard(
+                        deliveryId, Objects.requireNonNullElse(attempt, DeliveryReports.LATEST_ATTEMPT), result));
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.notification.channel.twilio;
 
+import io.highwater.notification.channel.OutboundMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,15 +27,18 @@ public record TwilioSettings(
         @Nullable URI statusCallback,
         @DefaultValue("5m") Duration listLag) {
     static final String DELIVERY = "delivery";
+    static final String ATTEMPT = "attempt";
 
-    /// Where to report what became of a delivery.
-    Optional<URI> reportsOn(UUID deliveryId) {
-        return Optional.ofNullable(statusCallback).map(address -> reportsOn(address, deliveryId));
+    /// Where to report what became of a message.
+    Optional<URI> reportsOn(OutboundMessage message) {
+        return Optional.ofNullable(statusCallback)
+                .map(address -> reportsOn(address, message.deliveryId(), message.attempt()));
     }
 
-    static URI reportsOn(URI statusCallback, UUID deliveryId) {
+    static URI reportsOn(URI statusCallback, UUID deliveryId, @Nullable Integer attempt) {
         return UriComponentsBuilder.fromUri(statusCallback)
                 .queryParam(DELIVERY, deliveryId)
+                .queryParamIfPresent(ATTEMPT, Optional.ofNullable(attempt))
                 .build(true)
                 .toUri();
     }

@@ -127,6 +127,46 @@ class TwilioProviderIT {
                 .doesNotContain("DateSent");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        accepted            | null  | Found
+        scheduled           | null  | Found
+        queued              | null  | Found
+        sending             | null  | Found
+        sent                | null  | Found
+        delivered           | null  | Found
+        partially_delivered | null  | Found
+        read                | null  | Found
+        of_a_later_version  | null  | Found
+        receiving           | null  | NotFound
+        received            | null  | NotFound
+        failed              | 30001 | Failed[result=Retryable
+        failed              | 20500 | Failed[result=Retryable
+        failed              | null  | Failed[result=Permanent
+        undelivered         | 30005 | Failed[result=Permanent
+        undelivered         | 30007 | Failed[result=Misconfigured
+        canceled            | null  | Failed[result=Misconfigured
+        """)
+    void everyStatusInTheListHasAMeaning(String status, String code, String verdict) {
+        api.answers(200, page(copy(status, code)));
+
+        assertThat(twilio.lookUp(MESSAGE)).asString().startsWith(verdict);
+    }
+
+    @Test
+    void oneCopyThatHasNotFailedIsEnough() {
+        api.answers(200, page(copy("failed", "30001") + "," + copy("delivered", "null")));
+
+        assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookUp.Found.class);
+    }
+
+    @Test
+    void aMessageThatHasFailedBeforeTheAnswerIsNotSent() {
+        api.answers(201, copy("failed", "30005"));
+
+        assertThat(twilio.send(MESSAGE)).isEqualTo(new SendResult.Permanent("not delivered 30005"));
+    }
+
     @Test
     void aCopyThatIsOlderThanTheDeliveryIsAnotherOne() {
         api.answers(200, page("""
@@ -153,6 +193,12 @@ class TwilioProviderIT {
         api.answers(503, "");
 
         assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookUp.CannotTell.class);
+    }
+
+    private static String copy(String status, String code) {
+        return """
+            {"sid": "SM8", "body": "Your order & more", "status": "%s", "error_code": %s}\
+            """.formatted(status, code);
     }
 
     /// As Twilio documents a page of its list.
