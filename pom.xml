@@ -718,6 +718,7 @@
                 <folders.all>true</folders.all>
                 <gaps.all>true</gaps.all>
                 <images.all>true</images.all>
+                <listener.seeds>30</listener.seeds>
               </systemPropertyVariables>
             </configuration>
           </plugin>

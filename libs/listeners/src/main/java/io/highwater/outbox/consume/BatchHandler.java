@@ -1,29 +1,30 @@
 package io.highwater.outbox.consume;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.EnvelopeReader;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
-import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.kafka.listener.BatchListenerFailedException;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation.DefaultKafkaListenerObservationConvention;
 import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
-import org.springframework.transaction.support.TransactionOperations;
 
 /// Handles what a consumer has polled in one transaction: inbox, handlers, and what they append to the outbox. The
 /// more is waiting, the less each message costs.
@@ -41,8 +42,9 @@ final class BatchHandler {
     private final Surroundings surroundings;
     private final PreparesBatches preparation;
 
-    /// Handled, but not to be committed yet, because a record before them is not.
-    private final Set<Position> done = ConcurrentHashMap.newKeySet();
+    /// What came of records that had a transaction of their own, for as long as the container retains them. A record
+    /// that is fetched again is another object, and is left to the inbox.
+    private final Map<ConsumerRecord<?, ?>, Result> results = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param group the consumer group, under whose name the inbox remembers what was handled
     BatchHandler(String group, Routes routes, Surroundings surroundings, PreparesBatches preparation) {
@@ -56,7 +58,8 @@ final class BatchHandler {
     record Surroundings(
             PayloadReader payloads,
             Inbox inbox,
-            TransactionOperations transactions,
+            ListenerTransactions transactions,
+            OutageProbe probe,
             OutageLog outages,
             ObservationRegistry observations,
             LogKeys logKeys) {}
@@ -67,58 +70,40 @@ final class BatchHandler {
         void handle(ConsumerRecord<byte[], byte[]> record, Object message, Envelope envelope);
     }
 
-    /// @throws BatchListenerFailedException names the first record that could not be handled
+    /// @throws RecordFailure unless all records have taken effect
     void handle(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
-        var open = records.stream()
-                .filter(record -> !done.contains(Position.of(record)))
-                .toList();
-        try {
-            if (open.size() < records.size()) {
-                handleOneByOne(open, call); // what failed before comes again
-            } else {
-                handleTogetherIfPossible(open, call);
-            }
-            forget(records);
-        } catch (BatchListenerFailedException e) {
-            forget(records.subList(0, records.indexOf(e.getRecord())));
-            throw e;
+        if (records.size() == 1 || records.stream().anyMatch(results::containsKey)) {
+            handleOneByOne(records, call);
+            return;
         }
-    }
-
-    /// The position passes them now.
-    private void forget(List<ConsumerRecord<byte[], byte[]>> records) {
-        records.forEach(record -> done.remove(Position.of(record)));
-    }
-
-    private void handleTogetherIfPossible(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
         try {
             handleTogether(records, call);
-        } catch (RuntimeException e) {
-            // One by one, an outage would be met by each of them.
-            if (records.size() == 1 || isOutage(e)) {
-                throw failed(records.getFirst(), e);
-            }
+        } catch (RecordFailure.Defect _) {
             handleOneByOne(records, call);
         }
     }
 
     private void handleOneByOne(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
         var waiting = new HashSet<Key>();
-        BatchListenerFailedException first = null;
+        RecordFailure first = null;
         for (var record : records) {
             var key = Key.of(record);
-            if (waiting.contains(key)) {
+            // The error handler counts only the attempts of the first failure, so the next one waits for its turn.
+            if (first != null && results.get(record) == Result.FAILED) {
+                waiting.add(key);
+            }
+            if (waiting.contains(key) || results.get(record) == Result.DONE) {
                 continue;
             }
             try {
                 handleTogether(List.of(record), call);
-                done.add(Position.of(record));
-            } catch (RuntimeException e) {
-                first = first == null ? failed(record, e) : first;
+                results.put(record, Result.DONE);
+            } catch (RecordFailure.Outage e) {
+                throw requireNonNullElse(first, e);
+            } catch (RecordFailure.Defect e) {
+                first = requireNonNullElse(first, e);
+                results.put(record, Result.FAILED);
                 waiting.add(key);
-                if (isOutage(e)) {
-                    break;
-                }
             }
         }
         if (first != null) {
@@ -126,48 +111,36 @@ final class BatchHandler {
         }
     }
 
-    /// Whether the database or the broker is down.
-    static boolean isOutage(RuntimeException thrown) {
-        return Failure.of(thrown) == Failure.INFRASTRUCTURE && !DeliveryFailures.isContention(thrown);
-    }
-
-    private static BatchListenerFailedException failed(ConsumerRecord<?, ?> record, RuntimeException cause) {
-        return Failure.of(cause) == Failure.DEFECT
-                ? new DefectException(record, cause)
-                : new InfrastructureException(record, cause);
-    }
-
-    /// The error handler chooses its back-off anew only when the class of the exception changes. So each kind of
-    /// failure has its own.
-    @SuppressWarnings("serial")
-    private static final class DefectException extends BatchListenerFailedException {
-        DefectException(ConsumerRecord<?, ?> record, RuntimeException cause) {
-            super(String.valueOf(cause.getMessage()), cause, record);
-        }
-    }
-
-    /// See [DefectException].
-    @SuppressWarnings("serial")
-    private static final class InfrastructureException extends BatchListenerFailedException {
-        InfrastructureException(ConsumerRecord<?, ?> record, RuntimeException cause) {
-            super(String.valueOf(cause.getMessage()), cause, record);
-        }
-    }
-
     private void handleTogether(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
-        var messages =
-                records.stream().flatMap(record -> decode(record).stream()).toList();
+        var first = records.getFirst();
+        var messages = decode(records);
         if (messages.isEmpty()) {
             return;
         }
-        surroundings.transactions().executeWithoutResult(_ -> {
-            var open = withoutRepetitions(messages);
-            if (open.size() > 1) {
-                preparation.prepare(open.stream().map(Message::payload).toList());
+        var reachedHandlers = new AtomicBoolean();
+        try {
+            surroundings.transactions().execute(group, "the batch at " + DeliveryFailures.position(first), _ -> {
+                var open = withoutRepetitions(messages);
+                reachedHandlers.set(true);
+                callHandlers(open, call);
+            });
+        } catch (RuntimeException e) {
+            if (reachedHandlers.get() ? surroundings.probe().explains(group, e) : OutageProbe.isUnavailability(e)) {
+                throw new RecordFailure.Outage(first, e);
             }
-            BatchWriter.together(() -> open.forEach(message -> handle(message, call)));
-        });
+            surroundings.outages().up();
+            throw new RecordFailure.Defect(first, e);
+        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
+            throw new RecordFailure.Defect(first, e);
+        }
         surroundings.outages().up();
+    }
+
+    private void callHandlers(List<Message> messages, Call call) {
+        if (messages.size() > 1) {
+            preparation.prepare(messages.stream().map(Message::payload).toList());
+        }
+        BatchWriter.together(() -> messages.forEach(message -> handle(message, call)));
     }
 
     /// Notes the messages in the inbox, and leaves out those that it had.
@@ -181,6 +154,14 @@ final class BatchHandler {
             }
         }
         return open;
+    }
+
+    private List<Message> decode(List<ConsumerRecord<byte[], byte[]>> records) {
+        try {
+            return records.stream().flatMap(record -> decode(record).stream()).toList();
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new RecordFailure.Defect(records.getFirst(), e);
+        }
     }
 
     private Optional<Message> decode(ConsumerRecord<byte[], byte[]> record) {
@@ -209,10 +190,9 @@ final class BatchHandler {
         }
     }
 
-    private record Position(TopicPartition partition, long offset) {
-        static Position of(ConsumerRecord<?, ?> record) {
-            return new Position(new TopicPartition(record.topic(), record.partition()), record.offset());
-        }
+    private enum Result {
+        DONE,
+        FAILED
     }
 
     /// What stays in order.

@@ -5,6 +5,8 @@ import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +20,6 @@ import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.listener.RetryListener;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.ExponentialBackOff;
-import org.springframework.util.backoff.FixedBackOff;
 
 /// What becomes of a record whose handling failed: waited for, tried again, or moved to [DeadLetters].
 public final class DeliveryFailures {
@@ -39,10 +40,9 @@ public final class DeliveryFailures {
     /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages, MeterRegistry meters) {
-        var handler = new DefaultErrorHandler(new DeadLetters(deadLetters));
-        handler.setBackOffFunction((_, thrown) -> backOff(causeOf(thrown), attempts));
+        var handler = new RetainingErrorHandler(new DeadLetters(deadLetters));
+        handler.setBackOffFunction((_, thrown) -> backOff(thrown, attempts));
         handler.setRetryListeners(new Reporter(outages, meters));
-        handler.setSeekAfterError(false); // Keeps what was read, instead of reading it again for each attempt.
         // Reported by the listener above, once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);
         return handler;
@@ -59,29 +59,47 @@ public final class DeliveryFailures {
         };
     }
 
-    private static BackOff backOff(Throwable thrown, int attempts) {
-        if (isUndecodable(thrown)) {
-            return new FixedBackOff(0, 0);
-        }
+    /// An exception and all its causes, the outermost first.
+    static Stream<Throwable> causes(@Nullable Throwable thrown) {
+        return Stream.ofNullable(thrown).flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause));
+    }
+
+    static String position(ConsumerRecord<?, ?> message) {
+        return message.topic() + "-" + message.partition() + "@" + message.offset();
+    }
+
+    private static BackOff backOff(@Nullable Throwable thrown, int attempts) {
         var backOff = new ExponentialBackOff(200, 2);
         backOff.setMaxInterval(5_000);
-        if (Failure.of(thrown) == Failure.DEFECT) {
-            backOff.setMaxAttempts(attempts - 1L);
+        if (!isOutage(thrown)) {
+            backOff.setMaxAttempts(attemptsAfter(causeOf(thrown), attempts) - 1);
         }
         return backOff;
     }
 
-    /// Whether another transaction was in the way: a deadlock, say.
-    static boolean isContention(Throwable thrown) {
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConcurrencyFailureException) {
-                return true;
-            }
+    private static long attemptsAfter(Throwable cause, long usual) {
+        if (isUndecodable(cause)) {
+            return 1;
         }
-        return false;
+        // A deadlock, a time-out or a lost connection often passes.
+        return Failure.of(cause) == Failure.INFRASTRUCTURE ? 2 * usual : usual;
     }
 
-    static boolean isUndecodable(Throwable thrown) {
+    /// A typed listener has asked the servers. Of any other, only the exception is known.
+    private static boolean isOutage(@Nullable Throwable thrown) {
+        return causes(thrown)
+                .filter(RecordFailure.class::isInstance)
+                .findFirst()
+                .map(RecordFailure.Outage.class::isInstance)
+                .orElseGet(() -> Failure.of(causeOf(thrown)) == Failure.INFRASTRUCTURE);
+    }
+
+    /// Whether another transaction was in the way: a deadlock, say.
+    private static boolean isContention(@Nullable Throwable thrown) {
+        return causes(thrown).anyMatch(ConcurrencyFailureException.class::isInstance);
+    }
+
+    private static boolean isUndecodable(Throwable thrown) {
         return thrown instanceof UndecodableMessageException
                 || thrown.getCause() instanceof UndecodableMessageException;
     }
@@ -90,17 +108,16 @@ public final class DeliveryFailures {
     private record Reporter(OutageLog outages, MeterRegistry meters) implements RetryListener {
         @Override
         public void failedDelivery(ConsumerRecord<?, ?> message, @Nullable Exception thrown, int attempt) {
-            var cause = rootOf(causeOf(thrown));
-            if (isContention(cause)) {
+            if (isContention(thrown) && attempt == 1) {
                 return;
             }
-            if (Failure.of(causeOf(thrown)) == Failure.INFRASTRUCTURE) {
-                outages.down(String.valueOf(cause));
+            if (isOutage(thrown)) {
+                outages.down(String.valueOf(rootOf(causeOf(thrown))));
             } else if (!isUndecodable(causeOf(thrown))) {
                 LOG.atWarn()
                         .addKeyValue("message", position(message))
                         .addKeyValue("attempt", attempt)
-                        .setCause(cause)
+                        .setCause(causeOf(thrown))
                         .log("handling a message failed");
             }
         }
@@ -121,10 +138,6 @@ public final class DeliveryFailures {
                     .addKeyValue("message", position(message))
                     .addKeyValue("error", String.valueOf(rootOf(failure)))
                     .log("could not write to {}{}, will try again", message.topic(), DEAD_LETTER_SUFFIX);
-        }
-
-        private static String position(ConsumerRecord<?, ?> message) {
-            return message.topic() + "-" + message.partition() + "@" + message.offset();
         }
 
         private static Throwable rootOf(Throwable thrown) {

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps a consumer in its group while a handler takes long. A consumer that does not poll for `max.poll.interval.ms`
 /// loses its partitions, and holds up every rebalance until then. Handlers run on the consumer's own thread, so that a
 /// quick one wakes no other. While a slow one runs, a watch thread polls in its place, with everything paused.
+/// At the [HandlerTimeout] it aborts the handler and stops polling, so one that still hangs loses its partitions.
 ///
 /// Thread-safety: any thread.
 final class GroupMembership {
@@ -26,9 +27,9 @@ final class GroupMembership {
     private GroupMembership() {}
 
     /// Runs `work`, which must not use the consumer. To be called by the consumer's thread.
-    static void keepDuring(Runnable work, Consumer<?, ?> consumer) {
+    static void keepDuring(Runnable work, Consumer<?, ?> consumer, HandlerTimeout timeout) {
         var watch = WATCH.get();
-        watch.lend(consumer);
+        watch.lend(new Loan(consumer, Thread.currentThread(), timeout));
         try {
             work.run();
         } finally {
@@ -36,14 +37,16 @@ final class GroupMembership {
         }
     }
 
+    private record Loan(Consumer<?, ?> consumer, Thread owner, HandlerTimeout timeout) {}
+
     /// Its lock hands the consumer from one thread to the other. Its thread ends after a period without work.
     private static final class Watch {
-        private @Nullable Consumer<?, ?> lent;
+        private @Nullable Loan lent;
         private long lastPollNs;
         private boolean watching;
 
-        synchronized void lend(Consumer<?, ?> consumer) {
-            lent = consumer;
+        synchronized void lend(Loan loan) {
+            lent = loan;
             lastPollNs = System.nanoTime();
             if (!watching) {
                 // Not a virtual thread: handlers that keep all processors busy must not keep it from running.
@@ -74,7 +77,9 @@ final class GroupMembership {
                 return 0;
             }
             try {
-                pollNothing(lent);
+                if (!lent.timeout().abortIfOverdue(lent.owner())) {
+                    pollNothing(lent.consumer());
+                }
             } catch (RuntimeException e) { // last line of defence: the watch goes on
                 LOG.atWarn().setCause(e).log("could not poll beside a slow handler");
             }

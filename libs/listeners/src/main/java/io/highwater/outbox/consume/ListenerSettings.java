@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///
 /// @param attempts             How often a handler that throws gets a message before it goes to the dead letter topic.
 /// @param concurrency          Consumers of each listener. They share its partitions.
+/// @param handlerTimeout       How long the transaction of a batch may take before it is aborted. At least a second.
 /// @param logFields            Fields of messages that are put into the MDC while a message is handled.
 /// @param correlationLogKey    Key of the correlation id in the MDC.
 /// @param createDeclaredTopics Whether all NewTopic beans are created as soon as a broker answers, not only the topics
@@ -19,6 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record ListenerSettings(
         @DefaultValue("4") int attempts,
         @DefaultValue("1") int concurrency,
+        @DefaultValue("5m") Duration handlerTimeout,
         @DefaultValue List<String> logFields,
         @DefaultValue("correlationId") String correlationLogKey,
         @DefaultValue("false") boolean createDeclaredTopics,
@@ -27,6 +29,9 @@ record ListenerSettings(
     ListenerSettings {
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");
+        }
+        if (handlerTimeout.toSeconds() < 1) {
+            throw new IllegalArgumentException("highwater.listener.handler-timeout must be at least 1s");
         }
         logFields = List.copyOf(logFields);
     }

@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.kafka.ClusterProbe;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
@@ -41,7 +42,6 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Makes and runs the typed listeners. Their container factory, error handler and clients are their own: Spring Boot
@@ -106,9 +106,17 @@ public final class ListenersAutoConfiguration {
     }
 
     @Bean
+    HandlerTimeout highwaterHandlerTimeout(ListenerSettings settings) {
+        return new HandlerTimeout(settings.handlerTimeout(), System::nanoTime);
+    }
+
+    @Bean
     BatchHandler.Surroundings highwaterListenerSurroundings(
             PayloadReader payloads,
             Inbox inbox,
+            DataSource dataSource,
+            KafkaClients clients,
+            HandlerTimeout timeout,
             PlatformTransactionManager transactionManager,
             ObjectProvider<ObservationRegistry> observations,
             ListenerSettings settings,
@@ -118,10 +126,12 @@ public final class ListenersAutoConfiguration {
                     "Typed listeners need the transaction manager of the database, but the primary one is Kafka's:"
                             + " mark the database's as @Primary.");
         }
+        var transactions = new ListenerTransactions(transactionManager, dataSource, timeout);
         return new BatchHandler.Surroundings(
                 payloads,
                 inbox,
-                new TransactionTemplate(transactionManager),
+                transactions,
+                new OutageProbe(transactions, inbox, new ClusterProbe(clients.cluster(), clients.admin())),
                 // A URL may have a password among its parameters.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
                         .split("\\?")[0]),
@@ -162,6 +172,7 @@ public final class ListenersAutoConfiguration {
             KafkaClients clients,
             ObjectProvider<NewTopic> declared,
             TopicSettings topics,
+            HandlerTimeout timeout,
             ListenerSettings settings,
             ObjectProvider<MeterRegistry> registries,
             ObjectProvider<Clock> clock) {
@@ -176,6 +187,7 @@ public final class ListenersAutoConfiguration {
                 needed,
                 settings.topicCheckInterval(),
                 factory::waitingForTopics,
+                timeout,
                 outages,
                 clock.getIfUnique(Clock::systemUTC));
         Gauge.builder(
@@ -190,8 +202,10 @@ public final class ListenersAutoConfiguration {
     @ConditionalOnClass(HealthIndicator.class)
     static final class HealthConfiguration {
         @Bean
-        ListenersHealth listenersHealthIndicator(Subscriptions subscriptions, BatchHandler.Surroundings surroundings) {
-            return new ListenersHealth(subscriptions, List.of(subscriptions.outages(), surroundings.outages()));
+        ListenersHealth listenersHealthIndicator(
+                Subscriptions subscriptions, BatchHandler.Surroundings surroundings, HandlerTimeout timeout) {
+            return new ListenersHealth(
+                    subscriptions, timeout, List.of(subscriptions.outages(), surroundings.outages()));
         }
     }
 }

@@ -2,15 +2,18 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.outage.OutageLog;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/// Down while a listener does not run: the application answers, but hears nothing. `WAITING` while the broker or the
-/// database is down, which ends by itself and leaves the application's status as it is. Not part of readiness.
+/// Down while a listener does not run or hangs: the application answers, but hears nothing. `WAITING` while the broker
+/// or the database is down or a handler is slow, which ends by itself and leaves the application's status as it is.
+/// Not part of readiness.
 ///
 /// @param outages of what the listeners need
-record ListenersHealth(Subscriptions subscriptions, List<OutageLog> outages) implements HealthIndicator {
+record ListenersHealth(Subscriptions subscriptions, HandlerTimeout timeout, List<OutageLog> outages)
+        implements HealthIndicator {
     private static final Status WAITING = new Status("WAITING");
 
     @Override
@@ -22,8 +25,9 @@ record ListenersHealth(Subscriptions subscriptions, List<OutageLog> outages) imp
                     .withDetail("reasons", stopped)
                     .build();
         }
-        var awaited =
-                outages.stream().flatMap(outage -> outage.waitingFor().stream()).toList();
+        var awaited = Stream.concat(
+                        outages.stream().flatMap(outage -> outage.waitingFor().stream()), timeout.slow().stream())
+                .toList();
         return awaited.isEmpty()
                 ? Health.up().build()
                 : Health.status(WAITING).withDetail("waitingFor", awaited).build();

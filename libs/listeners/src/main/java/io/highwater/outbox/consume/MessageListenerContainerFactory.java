@@ -21,6 +21,9 @@ import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.adapter.MessagingMessageListenerAdapter;
+import org.springframework.kafka.support.SimpleKafkaHeaderMapper;
+import org.springframework.kafka.support.converter.MessagingMessageConverter;
 import org.springframework.messaging.support.MessageBuilder;
 
 /// Makes the containers of typed listeners. Each [Receiver], and each `@KafkaListener` whose methods take messages
@@ -83,7 +86,18 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         consumer,
                         MessageBuilder.withPayload(message).build())));
         var container = super.createListenerContainer(endpoint);
+        mapNoHeaders(container);
         return prepare(container, listener, endpoint.getConcurrency());
+    }
+
+    /// Spring converts all records of a batch before the first is handled, so one odd header would fail them all.
+    private static void mapNoHeaders(ConcurrentMessageListenerContainer<?, ?> container) {
+        if (container.getContainerProperties().getMessageListener()
+                instanceof MessagingMessageListenerAdapter<?, ?> adapter) {
+            var converter = new MessagingMessageConverter();
+            converter.setHeaderMapper(SimpleKafkaHeaderMapper.forInboundOnlyWithMatchers("!*"));
+            adapter.setMessageConverter(converter);
+        }
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
@@ -124,7 +138,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     private BatchListener listener(String group, Routes routes, PreparesBatches preparation) {
         return new BatchListener(
-                new BatchHandler(group, routes, surroundings, preparation), new ConsumerLag(), backlog);
+                new BatchHandler(group, routes, surroundings, preparation),
+                surroundings.transactions().timeout(),
+                new ConsumerLag(),
+                backlog);
     }
 
     private static PreparesBatches preparationOf(@Nullable Object listener) {

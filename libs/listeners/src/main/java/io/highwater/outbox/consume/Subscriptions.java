@@ -4,6 +4,7 @@ import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class Subscriptions implements SmartLifecycle {
     private final Supplier<BrokerTopics> topics;
     private final Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers;
     private final Duration topicCheckInterval;
+    private final HandlerTimeout timeout;
     private final OutageLog outages;
     private final Clock clock;
     private volatile Listeners listeners;
@@ -38,11 +40,13 @@ public final class Subscriptions implements SmartLifecycle {
             Supplier<BrokerTopics> topics,
             Duration topicCheckInterval,
             Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers,
+            HandlerTimeout timeout,
             OutageLog outages,
             Clock clock) {
         this.topics = topics;
         this.topicCheckInterval = topicCheckInterval;
         this.containers = containers;
+        this.timeout = timeout;
         this.outages = outages;
         this.clock = clock;
         this.listeners = new Listeners(List.of(), clock);
@@ -58,14 +62,16 @@ public final class Subscriptions implements SmartLifecycle {
         container.start();
     }
 
-    /// Groups whose listeners could not start, or stopped by themselves and are not yet started again.
+    /// Groups whose listeners could not start, hang, or stopped by themselves and are not yet started again.
     public List<String> stopped() {
         return List.copyOf(faults().keySet());
     }
 
     /// The [#stopped] ones, each with the reason.
     Map<String, String> faults() {
-        return listeners.stopped();
+        var faults = new LinkedHashMap<>(listeners.stopped());
+        faults.putAll(timeout.hanging());
+        return faults;
     }
 
     /// Of the broker.

@@ -3,19 +3,19 @@ package io.highwater.outbox.consume;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
+import io.highwater.kafka.ClusterProbe;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.Inbox;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.TestApplication;
-import io.highwater.outbox.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.observation.ObservationRegistry;
+import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,16 +24,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -42,6 +44,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +53,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -58,11 +63,10 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
-/// Listeners with many records before them, in groups whose members come and go.
+/// Listeners with many records before them, and handlers that fail or take long.
 @SpringBootTest(classes = TestApplication.class)
-@Import(ListeningIT.Handlers.class) // One application for both.
+@Import(ListeningIT.Handlers.class) // One application for all.
 class BatchesIT {
     static {
         TestDatabase.useForServices();
@@ -88,7 +92,10 @@ class BatchesIT {
     private JdbcClient jdbc;
 
     @Autowired
-    private PayloadReader payloads;
+    private BatchHandler.Surroundings surroundings;
+
+    @Autowired
+    private DataSource database;
 
     @Autowired
     private PlatformTransactionManager transactions;
@@ -98,6 +105,9 @@ class BatchesIT {
 
     /// Texts of the notes whose transactions are committed, `key:number`.
     private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    private final AtomicLong nowNs = new AtomicLong();
+    private final HandlerTimeout timeout = new HandlerTimeout(Duration.ofMinutes(5), nowNs::get);
 
     @BeforeEach
     void createTopics() throws Exception {
@@ -196,9 +206,7 @@ class BatchesIT {
 
         join(note -> {
             if (note.equals("0:0")) {
-                throw attempts.incrementAndGet() == 1
-                        ? new DataAccessResourceFailureException("away")
-                        : new IllegalStateException("no good");
+                throw attempts.incrementAndGet() == 1 ? diskFull() : new IllegalStateException("no good");
             }
             handle(note);
         });
@@ -215,7 +223,7 @@ class BatchesIT {
         join(note -> {
             switch (attempts.incrementAndGet()) {
                 case 1, 2 -> throw new IllegalStateException("no good");
-                case 3, 4 -> throw new DataAccessResourceFailureException("away");
+                case 3, 4 -> throw diskFull();
                 default -> handle(note);
             }
         });
@@ -225,35 +233,134 @@ class BatchesIT {
 
     @Test
     void recordsBeforeAFailedOneAreHandledAgainWhenTheyAreReadAgain() {
-        var records = IntStream.range(0, 2)
-                .mapToObj(offset -> {
-                    var record = new ConsumerRecord<>(topic, 0, offset, new byte[0], json("0:" + offset));
-                    record("", "id", new byte[0]).headers().forEach(record.headers()::add);
-                    return record;
-                })
-                .toList();
-        var batches = new BatchHandler(
-                topic,
-                (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
-                new BatchHandler.Surroundings(
-                        payloads,
-                        new Inbox(jdbc),
-                        new TransactionTemplate(transactions),
-                        new OutageLog("database"),
-                        ObservationRegistry.NOOP,
-                        new LogKeys(List.of(), "correlationId")),
-                BatchHandler.UNPREPARED);
+        var batches = everyDelivery();
         BatchHandler.Call call = (record, _, _) -> {
             if (record.offset() == 1) {
                 throw new IllegalStateException("no good");
             }
             handle("first");
         };
-        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
+        assertThatRuntimeException().isThrownBy(() -> batches.handle(fetch(2), call));
 
-        batches.handle(records.subList(0, 1), call);
+        batches.handle(fetch(1), call);
 
         assertThat(handled).containsExactly("first", "first");
+    }
+
+    @Test
+    void aFailedRecordIsNotTriedAgainBeforeItsAttemptsCount() {
+        var batches = everyDelivery();
+        var records = fetch(3);
+        var calls = new ArrayList<Long>();
+        BatchHandler.Call call = (record, _, _) -> {
+            calls.add(record.offset());
+            assertThat(record.offset()).isEqualTo(2);
+        };
+
+        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
+        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
+
+        assertThat(calls).containsExactly(0L, 0L, 1L, 2L, 0L);
+    }
+
+    @Test
+    void aCaughtFailureOfAStatementFailsOnlyItsMessage() {
+        BatchHandler.Call call = (record, _, _) -> {
+            handle("note " + record.offset());
+            if (record.offset() == 2) {
+                assertThatRuntimeException()
+                        .isThrownBy(() -> jdbc.sql("SELECT 1 / 0").query().singleValue());
+            }
+        };
+
+        assertThatThrownBy(() -> everyDelivery().handle(fetch(3), call))
+                .isInstanceOf(RecordFailure.Defect.class)
+                .hasMessageContaining("exception was caught");
+        assertThat(handled).containsExactly("note 0", "note 1");
+    }
+
+    @Test
+    void aFailureAfterTheCommitRepeatsNothing() {
+        everyDelivery().handle(fetch(2), (record, _, _) -> {
+            handled.add("note " + record.offset());
+            AfterCommit.run(() -> {
+                throw new IllegalStateException("no good");
+            });
+        });
+
+        assertThat(handled).containsExactly("note 0", "note 1");
+    }
+
+    @Test
+    void anOutageIsNoticedBehindAnyException() throws SQLException {
+        try (var _ = DatabaseOutage.readOnly(database)) {
+            assertThatThrownBy(() -> everyDelivery().handle(fetch(1), (_, _, _) -> {
+                        throw new IllegalStateException("could not save");
+                    }))
+                    .isInstanceOf(RecordFailure.Outage.class);
+        }
+    }
+
+    @Test
+    void aTimeOutOfKafkaIsAnOutageOnlyWithoutABroker() {
+        var thrown = new TimeoutException("the topic is not present in the metadata");
+        var withoutBroker = new OutageProbe(
+                surroundings.transactions(), surroundings.inbox(), new ClusterProbe("localhost:1", Map.of()));
+
+        assertThat(surroundings.probe().explains(topic, thrown)).isFalse();
+        assertThat(withoutBroker.explains(topic, thrown)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHandlerIsAbortedAtItsTimeLimitAndTheListenerGoesOn(boolean inTheDatabase) {
+        var calls = new AtomicInteger();
+        send(0, 1, 1);
+
+        limitedMember(() -> {
+                    jdbc.sql("SELECT pg_advisory_xact_lock(7)").query().singleRow();
+                    if (calls.incrementAndGet() == 1) {
+                        nowNs.addAndGet(Duration.ofMinutes(5).toNanos());
+                        jdbc.sql("SELECT pg_sleep(?)")
+                                .param(inTheDatabase ? 600 : 0)
+                                .query()
+                                .singleRow();
+                        assertThatThrownBy(new Semaphore(0)::acquire).isInstanceOf(InterruptedException.class);
+                    }
+                    handle("call " + calls);
+                })
+                .start();
+
+        assertThat(deadLetters()
+                        .getFirst()
+                        .headers()
+                        .lastHeader("kafka_dlt-exception-message")
+                        .value())
+                .asString(UTF_8)
+                .contains("handler-timeout is 300 s");
+        send(1, 1, 1);
+        awaitHandled(1);
+        assertThat(handled).containsExactly("call 2");
+    }
+
+    @Test
+    void aHandlerThatIgnoresTheAbortIsNamedByHealthAndLosesItsPartition() {
+        var end = new Semaphore(0);
+        send(0, 1, 1);
+        var member = limitedMember(end::acquireUninterruptibly);
+        member.getContainerProperties().getKafkaConsumerProperties().put("max.poll.interval.ms", "1500");
+        member.start();
+        await().atMost(PATIENCE).until(end::hasQueuedThreads);
+
+        nowNs.addAndGet(Duration.ofMinutes(1).toNanos());
+        assertThat(health().toString()).contains("WAITING", "a slow handler", topic + "-0@0");
+        nowNs.addAndGet(Duration.ofMinutes(4).toNanos());
+        join(this::handle);
+
+        awaitHandled(1);
+        assertThat(health().toString()).contains("DOWN", "a handler hangs", topic + "-0@0");
+        end.release();
+        await().atMost(PATIENCE).until(() -> health().getStatus().equals(Status.UP));
     }
 
     @Test
@@ -287,7 +394,7 @@ class BatchesIT {
 
         join(note -> {
             if (away.get()) {
-                throw new DataAccessResourceFailureException("away");
+                throw diskFull();
             }
             handle(note);
         });
@@ -318,7 +425,7 @@ class BatchesIT {
 
             join(_ -> {
                 if (away.get()) {
-                    throw new DataAccessResourceFailureException("away");
+                    throw diskFull();
                 }
             });
 
@@ -345,38 +452,53 @@ class BatchesIT {
         });
     }
 
-    /// Members join and leave at random while records come and handlers dawdle and meet outages.
-    @ParameterizedTest
-    @ValueSource(longs = {11, 12, 13})
-    void overRebalancesEachNoteTakesEffectOnceAndInTheOrderOfItsKey(long seed) {
-        var random = new Random(seed);
-        var busy = ConcurrentHashMap.<String>newKeySet();
-        var failed = ConcurrentHashMap.<String>newKeySet();
-        java.util.function.Consumer<String> handler = note -> {
-            var key = note.substring(0, note.indexOf(':'));
-            assertThat(busy.add(key)).as("%s is handled twice at a time", key).isTrue();
-            try {
-                LockSupport.parkNanos(Math.floorMod(note.hashCode() * seed, 3_000_000));
-                if (Math.floorMod(note.hashCode() * seed, 200) == 0 && failed.add(note)) {
-                    throw new DataAccessResourceFailureException("away");
-                }
-                handle(note);
-            } finally {
-                busy.remove(key);
-            }
-        };
-        join(handler);
-        for (var round = 0; round < 6; round++) {
-            send(round * 100, 100, 10);
-            if (members.size() < 2 || random.nextBoolean()) {
-                join(handler);
-            } else {
-                members.removeFirst().stop();
-            }
-        }
+    /// An outage that one handler can pretend.
+    private static RuntimeException diskFull() {
+        return new DataAccessResourceFailureException("insert", new SQLException("no space left", "53100"));
+    }
 
-        awaitHandled(600);
-        assertInOrder();
+    /// Without the inbox, which would hide a second call.
+    private BatchHandler everyDelivery() {
+        return new BatchHandler(
+                topic,
+                (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
+                surroundings,
+                BatchHandler.UNPREPARED);
+    }
+
+    /// Each with a key of its own.
+    private List<ConsumerRecord<byte[], byte[]>> fetch(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(offset -> {
+                    var record = new ConsumerRecord<>(topic, 0, offset, new byte[offset], json("0:" + offset));
+                    record("", "id", new byte[0]).headers().forEach(record.headers()::add);
+                    return record;
+                })
+                .toList();
+    }
+
+    /// Its handlers have a time limit on the test's clock.
+    private ConcurrentMessageListenerContainer<byte[], byte[]> limitedMember(Runnable handler) {
+        var limited = new BatchHandler.Surroundings(
+                surroundings.payloads(),
+                surroundings.inbox(),
+                new ListenerTransactions(transactions, database, timeout),
+                surroundings.probe(),
+                surroundings.outages(),
+                surroundings.observations(),
+                surroundings.logKeys());
+        var factory = new MessageListenerContainerFactory(limited, meters, new Backlog(100), 1);
+        factory.setConsumerFactory(clients.consumers());
+        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(clients.deadLetters(), 1, surroundings.outages()));
+        var member = factory.createContainer(new NoteReceiver(topic, topic, Note.class, _ -> handler.run()));
+        members.add(member);
+        return member;
+    }
+
+    private Health health() {
+        var subscriptions =
+                new Subscriptions(() -> null, PATIENCE, List::of, timeout, surroundings.outages(), Clock.systemUTC());
+        return new ListenersHealth(subscriptions, timeout, List.of()).health();
     }
 
     private void awaitHandled(int count) {

@@ -15,6 +15,7 @@ import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.tracing.Tracer;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -34,7 +36,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -185,16 +186,15 @@ class ListeningIT {
     }
 
     @Test
-    void anOutageIsWaitedOutInOrder() {
-        handlers.outages.set(Integer.MAX_VALUE);
+    void anOutageIsWaitedOutInOrder(@Autowired DataSource database) throws SQLException {
+        try (var _ = DatabaseOutage.readOnly(database)) {
+            send(id, "Note.v1", "{\"text\": \"hello\"}");
+            sendLast();
 
-        send(id, "Note.v1", "{\"text\": \"hello\"}");
-        sendLast();
-
-        await().atMost(PATIENCE).until(() -> handlers.outages.get() < Integer.MAX_VALUE - 4);
-        assertThat(health.health().getStatus().getCode()).isEqualTo("WAITING");
-        assertThat(health.health().getDetails().get("waitingFor")).asString().contains("jdbc:postgresql:", ": down");
-        handlers.outages.set(0);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(health.health().toString())
+                            .contains("WAITING", "jdbc:postgresql:", "read-only"));
+        }
 
         awaitHandled("hello", "last");
     }
@@ -227,6 +227,13 @@ class ListeningIT {
         send(METHODS, id + "-5", "Yes.v1", "{}");
 
         awaitHandled("hello", "who?", "who?", "No from " + id + "-4", "Yes from " + id + "-5");
+    }
+
+    @Test
+    void aHeaderThatSpringCannotReadDoesNotFailItsBatch() {
+        send(METHODS, id, "Note.v1", "{\"text\": \"hello\"}", Map.of("kafka_deliveryAttempt", "1"));
+
+        awaitHandled("hello");
     }
 
     private void awaitHandled(String... texts) {
@@ -330,14 +337,12 @@ class ListeningIT {
         final List<String> handled = new CopyOnWriteArrayList<>();
         final List<String> traces = new CopyOnWriteArrayList<>();
         final List<String> orders = new CopyOnWriteArrayList<>();
-        final AtomicInteger outages = new AtomicInteger();
         final AtomicInteger errors = new AtomicInteger();
 
         void forget() {
             handled.clear();
             traces.clear();
             orders.clear();
-            outages.set(0);
             errors.set(0);
         }
 
@@ -359,9 +364,6 @@ class ListeningIT {
 
         private void take(Note note, Outbox outbox, Tracer tracer) {
             outbox.append("somewhere", "key", note);
-            if (outages.getAndDecrement() > 0) {
-                throw new DataAccessResourceFailureException("down");
-            }
             if (errors.getAndDecrement() > 0) {
                 throw new NoClassDefFoundError("half deployed");
             }

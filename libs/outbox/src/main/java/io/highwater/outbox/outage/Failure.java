@@ -12,9 +12,9 @@ import org.springframework.dao.TransientDataAccessException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
 
-/// Why handling a message failed, as far as it decides what to do next.
+/// Why something failed, as far as its exception tells.
 public enum Failure {
-    /// The database or the broker is down or overloaded: the same attempt will succeed later.
+    /// The database or the broker seems down or overloaded: the same attempt may well succeed later.
     INFRASTRUCTURE,
 
     /// Anything else: trying again helps seldom, and not for long.
@@ -50,11 +50,11 @@ public enum Failure {
         return switch (cause) {
             case TransientDataAccessException _,
                     RecoverableDataAccessException _,
-                    DataAccessResourceFailureException _,
                     CannotCreateTransactionException _,
                     SQLRecoverableException _,
                     SQLTransientException _,
                     SQLNonTransientConnectionException _ -> true;
+            case DataAccessResourceFailureException failure -> !exceedsALimit(failure.getMostSpecificCause());
             // A commit also fails for an invalid entity or a deferred constraint. Then the causes decide.
             case TransactionSystemException _ -> cause.getCause() == null || hasNoState(cause.getCause());
             case SQLException sql -> isTransient(sql.getSQLState());
@@ -63,6 +63,13 @@ public enum Failure {
                         ? hasNoState(cause.getCause())
                         : isKafkaOutage(cause.getClass());
         };
+    }
+
+    /// Spring counts SQLSTATE class 54 as a failure of the resource, but it is about one statement: a value that is too
+    /// long for an index, say.
+    private static boolean exceedsALimit(Throwable cause) {
+        return cause instanceof SQLException sql
+                && String.valueOf(sql.getSQLState()).startsWith("54");
     }
 
     private static boolean isKafkaOutage(@Nullable Class<?> type) {

@@ -48,6 +48,7 @@ class FailureTest {
     static Stream<Throwable> defectsAreNot() {
         return Stream.of(
                 new NullPointerException(),
+                new DataAccessResourceFailureException("insert", new SQLException("too long for an index", "54000")),
                 new DuplicateKeyException("again"),
                 new SQLException("no such column", "42703"),
                 new SQLException("no state"),

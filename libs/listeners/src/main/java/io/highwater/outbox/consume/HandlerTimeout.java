@@ -1,0 +1,139 @@
+package io.highwater.outbox.consume;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.TransactionTimedOutException;
+
+/// The time limit of the listeners' transactions. Spring's own is checked only by statements, so a handler that hangs
+/// elsewhere would keep its rows of the inbox locked against the next owner of its partition.
+///
+/// Thread-safety: any thread.
+final class HandlerTimeout {
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerTimeout.class);
+
+    private final Duration limit;
+    private final LongSupplier nowNs;
+    private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
+
+    HandlerTimeout(Duration limit, LongSupplier nowNs) {
+        this.limit = limit;
+        this.nowNs = nowNs;
+    }
+
+    /// Starts the time of the current thread, which also closes the result.
+    Run begin(String group, String subject) {
+        var run = new Run(group, subject);
+        runs.put(run.thread, run);
+        return run;
+    }
+
+    /// If a thread is past the limit, ends its transaction and interrupts it.
+    ///
+    /// @return whether it is
+    boolean abortIfOverdue(Thread thread) {
+        var run = runs.get(thread);
+        return run != null && run.hasTaken(limit) && run.abort();
+    }
+
+    /// Handlers that have used a tenth of their time.
+    List<String> slow() {
+        return runs.values().stream()
+                .filter(run -> run.hasTaken(limit.dividedBy(10)))
+                .map(run -> "a slow handler of %s: %s".formatted(run.group, run.describe()))
+                .toList();
+    }
+
+    /// Handlers that are past the limit and have not returned, by group.
+    Map<String, String> hanging() {
+        return runs.values().stream()
+                .filter(run -> run.hasTaken(limit))
+                .collect(Collectors.toMap(
+                        run -> run.group, run -> "a handler hangs: " + run.describe(), (one, _) -> one));
+    }
+
+    /// One transaction. Its lock keeps an abort from hitting what thread and connection do next.
+    final class Run implements AutoCloseable {
+        private final Thread thread = Thread.currentThread();
+        private final long startNs = nowNs.getAsLong();
+        private final String group;
+        private final String subject;
+        private @Nullable Connection connection;
+        private @Nullable TransactionTimedOutException timedOut;
+        private boolean closed;
+
+        private Run(String group, String subject) {
+            this.group = group;
+            this.subject = subject;
+        }
+
+        synchronized void uses(@Nullable Connection next) {
+            connection = next;
+        }
+
+        /// After an abort, whatever is thrown is only its consequence.
+        synchronized RuntimeException explain(RuntimeException thrown) {
+            return timedOut == null ? thrown : timedOut;
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+            runs.remove(thread);
+            if (timedOut != null) {
+                var _ = Thread.interrupted(); // The consumer must not take it for a request to stop.
+            }
+        }
+
+        private boolean hasTaken(Duration time) {
+            return elapsed().compareTo(time) >= 0;
+        }
+
+        private Duration elapsed() {
+            return Duration.ofNanos(nowNs.getAsLong() - startNs);
+        }
+
+        private String describe() {
+            return "%s has taken %s s, and highwater.listener.handler-timeout is %s s"
+                    .formatted(subject, elapsed().toSeconds(), limit.toSeconds());
+        }
+
+        private synchronized boolean abort() {
+            if (closed) {
+                return false;
+            }
+            if (timedOut == null) {
+                timedOut = new TransactionTimedOutException(describe());
+                timedOut.setStackTrace(thread.getStackTrace());
+                LOG.atError().addKeyValue("group", group).setCause(timedOut).log("a handler hangs; aborting it");
+            }
+            if (connection != null) {
+                disconnect(connection);
+                connection = null;
+            }
+            thread.interrupt();
+            return true;
+        }
+    }
+
+    private static void disconnect(Connection connection) {
+        try {
+            // The server notices a closed socket only between statements.
+            if (connection.isWrapperFor(PGConnection.class)) {
+                connection.unwrap(PGConnection.class).cancelQuery();
+            }
+            connection.abort(Runnable::run);
+        } catch (SQLException e) { // closed already
+            LOG.atDebug().setCause(e).log("could not close the connection of a handler");
+        }
+    }
+}

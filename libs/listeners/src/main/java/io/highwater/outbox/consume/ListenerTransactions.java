@@ -1,0 +1,77 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.CommitCheck;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// The transactions in which handlers run. Whatever a handler catches, throws or waits for, the caller learns whether
+/// its work is committed.
+///
+/// Thread-safety: any thread.
+final class ListenerTransactions {
+    private static final Logger LOG = LoggerFactory.getLogger(ListenerTransactions.class);
+
+    private final TransactionTemplate transactions;
+    private final DataSource database;
+    private final CommitCheck commitCheck;
+    private final HandlerTimeout timeout;
+
+    ListenerTransactions(PlatformTransactionManager manager, DataSource database, HandlerTimeout timeout) {
+        this.transactions = new TransactionTemplate(manager);
+        this.database = database;
+        this.commitCheck = new CommitCheck(JdbcClient.create(database));
+        this.timeout = timeout;
+    }
+
+    HandlerTimeout timeout() {
+        return timeout;
+    }
+
+    /// Throws unless the transaction is known to be committed, or `work` has asked for the rollback.
+    ///
+    /// @param subject what it works on, for health and errors
+    void execute(String group, String subject, Consumer<TransactionStatus> work) {
+        var run = timeout.begin(group, subject);
+        var completion = new Completion(run);
+        try (run) {
+            transactions.executeWithoutResult(transaction -> {
+                TransactionSynchronizationManager.registerSynchronization(completion);
+                run.uses(DataSourceUtils.getConnection(database));
+                work.accept(transaction);
+                commitCheck.register();
+            });
+        } catch (RuntimeException e) {
+            if (!completion.committed) {
+                throw run.explain(e);
+            }
+            LOG.atError()
+                    .addKeyValue("group", group)
+                    .setCause(e)
+                    .log("a callback failed after the commit of {}", subject);
+        }
+    }
+
+    private static final class Completion implements TransactionSynchronization {
+        private final HandlerTimeout.Run run;
+        private boolean committed;
+
+        Completion(HandlerTimeout.Run run) {
+            this.run = run;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            committed = status == STATUS_COMMITTED;
+            run.uses(null); // The connection goes back to the pool next.
+        }
+    }
+}

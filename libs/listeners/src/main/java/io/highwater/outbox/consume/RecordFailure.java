@@ -1,0 +1,27 @@
+package io.highwater.outbox.consume;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.listener.BatchListenerFailedException;
+
+/// Names the first record of a batch that has not taken effect, and says why. Each reason is a class, because Spring's
+/// error handler counts attempts anew exactly when the class changes.
+@SuppressWarnings("serial")
+abstract sealed class RecordFailure extends BatchListenerFailedException {
+    private RecordFailure(ConsumerRecord<?, ?> record, Throwable cause) {
+        super(String.valueOf(cause.getMessage()), cause, record);
+    }
+
+    /// The database or the broker is down. The record waits.
+    static final class Outage extends RecordFailure {
+        Outage(ConsumerRecord<?, ?> record, Throwable cause) {
+            super(record, cause);
+        }
+    }
+
+    /// They answer, so this uses up one of the record's attempts.
+    static final class Defect extends RecordFailure {
+        Defect(ConsumerRecord<?, ?> record, Throwable cause) {
+            super(record, cause);
+        }
+    }
+}

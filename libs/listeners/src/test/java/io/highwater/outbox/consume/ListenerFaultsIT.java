@@ -1,0 +1,362 @@
+package io.highwater.outbox.consume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.highwater.outbox.TestApplication;
+import io.highwater.outbox.outage.OutageLog;
+import io.highwater.testing.TestBroker;
+import io.highwater.testing.TestDatabase;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.BatchInterceptor;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Two instances of a listener read two topics, through a seeded mix of disturbances and bad messages. The seed decides
+/// what happens and in which order; the result must be the same for any timing.
+@SpringBootTest(classes = TestApplication.class)
+@Import(ListeningIT.Handlers.class) // One application for all.
+class ListenerFaultsIT {
+    static {
+        TestDatabase.useForServices();
+        TestBroker.useForServices();
+    }
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int PARTITIONS = 3;
+    private static final int KEYS = 12;
+    private static final int TASKS_A_ROUND = 50;
+    private static final int ATTEMPTS = 2;
+
+    enum Disturbance {
+        RESTART,
+        REBALANCE,
+        OUTAGE,
+        RESTART_IN_OUTAGE
+    }
+
+    /// What the handler does with a message.
+    enum Kind {
+        GOOD(true),
+        SENT_TWICE(true),
+        THROWS_ONCE(true),
+        /// For so long that the consumer is polled beside the handler.
+        SLOW_ONCE(true),
+        UNDECODABLE(false),
+        THROWS(false),
+        OVERFLOWS_THE_STACK(false),
+        CATCHES_A_DUPLICATE(false),
+        TOO_LONG_FOR_AN_INDEX(false),
+        TIMES_OUT(false),
+        LOSES_ITS_CONNECTION(false);
+
+        private final boolean takesEffect;
+
+        Kind(boolean takesEffect) {
+            this.takesEffect = takesEffect;
+        }
+    }
+
+    record Task(int number, int key, Kind kind) {}
+
+    @Autowired
+    private KafkaTemplate<byte[], byte[]> kafka;
+
+    @Autowired
+    private KafkaClients clients;
+
+    @Autowired
+    @Qualifier(MessageListenerContainerFactory.NAME)
+    private MessageListenerContainerFactory containers;
+
+    @Autowired
+    private DataSource database;
+
+    @Autowired
+    private JdbcTemplate jdbc;
+
+    private final String group = "faults-" + UUID.randomUUID();
+
+    /// The names have one hash code, so the order of their partitions in a hash map depends on how it was filled.
+    private final List<String> topics = List.of(group + "Aa", group + "BB");
+
+    private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> instances = new ArrayList<>();
+    private final List<Task> tasks = new ArrayList<>();
+    private final Set<Task> seen = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger failedBatches = new AtomicInteger();
+    private long recordCount;
+
+    @BeforeEach
+    void create() throws Exception {
+        jdbc.execute("""
+            DROP TABLE IF EXISTS effect, word;
+            CREATE TABLE effect (place serial, number int);
+            CREATE TABLE word (text text PRIMARY KEY)\
+            """);
+        try (var admin = Admin.create(clients.admin())) {
+            admin.createTopics(topics.stream()
+                            .flatMap(topic -> Stream.of(topic, topic + "-dlt"))
+                            .map(topic -> new NewTopic(topic, PARTITIONS, (short) 1))
+                            .toList())
+                    .all()
+                    .get();
+        }
+    }
+
+    @AfterEach
+    void stopAll() {
+        instances.forEach(ConcurrentMessageListenerContainer::stop);
+        instances.clear();
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("listener.seeds", 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachMessageTakesEffectOnceInTheOrderOfItsKeyOrIsADeadLetter(long seed) throws Exception {
+        var random = new Random(seed);
+        var disturbances = new ArrayList<>(List.of(Disturbance.values()));
+        Collections.shuffle(disturbances, random);
+        planTasks(disturbances.size() * TASKS_A_ROUND, random);
+
+        var pool = database.unwrap(HikariDataSource.class);
+        var usualTimeoutMs = pool.getConnectionTimeout();
+        pool.setConnectionTimeout(250); // Each attempt in an outage takes so long.
+        try {
+            for (var round = 0; round < disturbances.size(); round++) {
+                startMissing();
+                disturb(
+                        disturbances.get(round),
+                        tasks.subList(round * TASKS_A_ROUND, (round + 1) * TASKS_A_ROUND),
+                        random);
+            }
+        } finally {
+            pool.setConnectionTimeout(usualTimeoutMs);
+        }
+        startMissing();
+        awaitAllCommitted();
+
+        var effects = jdbc.query("SELECT number FROM effect ORDER BY place", (row, _) -> tasks.get(row.getInt(1)));
+        assertThat(effects.stream().collect(groupingBy(Task::key)))
+                .as("effects")
+                .isEqualTo(
+                        tasks.stream().filter(task -> task.kind().takesEffect).collect(groupingBy(Task::key)));
+        assertThat(deadLetters())
+                .as("dead letters")
+                .hasSameElementsAs(
+                        tasks.stream().filter(task -> !task.kind().takesEffect).toList());
+    }
+
+    /// Every kind is among them.
+    private void planTasks(int count, Random random) {
+        var kinds = new ArrayList<>(List.of(Kind.values()));
+        while (kinds.size() < count) {
+            kinds.add(
+                    switch (random.nextInt(40)) {
+                        case 0 -> Kind.THROWS_ONCE;
+                        case 1 -> Kind.UNDECODABLE;
+                        case 2, 3 -> Kind.SENT_TWICE;
+                        default -> Kind.GOOD;
+                    });
+        }
+        Collections.shuffle(kinds, random);
+        kinds.forEach(kind -> tasks.add(new Task(tasks.size(), random.nextInt(KEYS), kind)));
+    }
+
+    private void disturb(Disturbance disturbance, List<Task> round, Random random) throws SQLException {
+        switch (disturbance) {
+            case RESTART -> {
+                sendAndAwaitAny(round);
+                instances.remove(random.nextInt(2)).stop();
+            }
+            case REBALANCE -> {
+                sendAndAwaitAny(round);
+                instances.get(random.nextInt(2)).enforceRebalance();
+            }
+            case OUTAGE -> {
+                sendAndAwaitAny(round.subList(0, TASKS_A_ROUND / 2));
+                try (var _ = outage(random)) {
+                    send(round.subList(TASKS_A_ROUND / 2, TASKS_A_ROUND));
+                    awaitFailedBatches();
+                }
+            }
+            case RESTART_IN_OUTAGE -> {
+                stopAll();
+                try (var _ = outage(random)) {
+                    send(round);
+                    startMissing();
+                    awaitFailedBatches();
+                    stopAll();
+                }
+            }
+        }
+    }
+
+    private DatabaseOutage outage(Random random) throws SQLException {
+        return random.nextBoolean() ? DatabaseOutage.closed(database) : DatabaseOutage.readOnly(database);
+    }
+
+    private void handle(Task task) {
+        var first = seen.add(task);
+        jdbc.update("INSERT INTO effect (number) VALUES (?)", task.number());
+        switch (task.kind()) {
+            case GOOD, SENT_TWICE, UNDECODABLE -> {}
+            case THROWS, THROWS_ONCE -> {
+                if (first || task.kind() == Kind.THROWS) {
+                    throw new IllegalStateException("no good");
+                }
+            }
+            case SLOW_ONCE -> jdbc.queryForList("SELECT pg_sleep(?)", first ? 1.2 : 0);
+            case OVERFLOWS_THE_STACK -> throw new StackOverflowError();
+            case CATCHES_A_DUPLICATE -> {
+                try {
+                    jdbc.execute("INSERT INTO word VALUES ('twice'), ('twice')");
+                } catch (DuplicateKeyException _) {
+                    // PostgreSQL has aborted the transaction all the same.
+                }
+            }
+            case TOO_LONG_FOR_AN_INDEX ->
+                jdbc.execute("INSERT INTO word SELECT string_agg(md5(n::text), '') FROM generate_series(1, 300) n");
+            case TIMES_OUT -> jdbc.execute("SET LOCAL statement_timeout = 1; SELECT pg_sleep(60)");
+            case LOSES_ITS_CONNECTION -> jdbc.execute("SELECT pg_terminate_backend(pg_backend_pid())");
+        }
+    }
+
+    private void startMissing() {
+        while (instances.size() < 2) {
+            var instance = containers.createContainer(
+                    group,
+                    Set.copyOf(topics),
+                    (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
+                    (task, _) -> handle((Task) task));
+            instance.setCommonErrorHandler(
+                    DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database")));
+            instance.setBatchInterceptor(new FailureCount(failedBatches));
+            instance.start();
+            instances.add(instance);
+        }
+    }
+
+    private record FailureCount(AtomicInteger count) implements BatchInterceptor<byte[], byte[]> {
+        @Override
+        public ConsumerRecords<byte[], byte[]> intercept(
+                ConsumerRecords<byte[], byte[]> records, Consumer<byte[], byte[]> consumer) {
+            return records;
+        }
+
+        @Override
+        public void failure(
+                ConsumerRecords<byte[], byte[]> records, Exception thrown, Consumer<byte[], byte[]> consumer) {
+            count.incrementAndGet();
+        }
+    }
+
+    private void awaitFailedBatches() {
+        var before = failedBatches.get();
+        await().atMost(PATIENCE).until(() -> failedBatches.get() >= before + 2 * ATTEMPTS);
+    }
+
+    private void sendAndAwaitAny(List<Task> some) {
+        send(some);
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> !Collections.disjoint(seen, some));
+    }
+
+    private void send(List<Task> some) {
+        var sent = some.stream()
+                .flatMap(task -> task.kind() == Kind.SENT_TWICE ? Stream.of(task, task) : Stream.of(task))
+                .map(task -> kafka.send(record(task)))
+                .toList();
+        sent.forEach(CompletableFuture::join);
+        recordCount += sent.size();
+    }
+
+    private ProducerRecord<byte[], byte[]> record(Task task) {
+        var record = new ProducerRecord<>(
+                topics.get(task.key() % topics.size()),
+                task.key() % PARTITIONS,
+                bytes(task.key()),
+                bytes(
+                        task.kind() == Kind.UNDECODABLE
+                                ? "{"
+                                : JsonMapper.shared().writeValueAsString(task)));
+        record.headers().add("ce_id", bytes(task.number())).add("ce_type", bytes("Task.v1"));
+        return record;
+    }
+
+    private static byte[] bytes(Object text) {
+        return text.toString().getBytes(UTF_8);
+    }
+
+    private void awaitAllCommitted() {
+        try (var admin = Admin.create(clients.admin())) {
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                var committed = admin.listConsumerGroupOffsets(group)
+                        .partitionsToOffsetAndMetadata()
+                        .get()
+                        .values();
+                assertThat(committed.stream()
+                                .mapToLong(OffsetAndMetadata::offset)
+                                .sum())
+                        .isEqualTo(recordCount);
+            });
+        }
+    }
+
+    /// A set, because a rebalance can have a dead letter written again.
+    private Set<Task> deadLetters() {
+        var partitions = topics.stream()
+                .flatMap(topic -> IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition(topic + "-dlt", i)))
+                .toList();
+        var dead = new HashSet<Task>();
+        try (var consumer = clients.consumers().createConsumer("reader", "")) {
+            consumer.assign(partitions);
+            var ends = consumer.endOffsets(partitions);
+            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                for (var record : consumer.poll(Duration.ofMillis(100))) {
+                    var id = new String(record.headers().lastHeader("ce_id").value(), UTF_8);
+                    dead.add(tasks.get(Integer.parseInt(id)));
+                }
+            }
+        }
+        return dead;
+    }
+}

@@ -1,0 +1,49 @@
+package io.highwater.outbox;
+
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// For transactions that run an application's code. A statement that fails aborts its transaction, even if the code
+/// catches the exception. PostgreSQL then answers `COMMIT` with a rollback, and the driver reports success.
+///
+/// Thread-safety: any thread.
+public final class CommitCheck {
+    private static final String IN_FAILED_SQL_TRANSACTION = "25P02";
+
+    private final JdbcClient jdbc;
+
+    public CommitCheck(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Makes the commit of the current transaction throw [UnexpectedRollbackException] if the transaction is aborted.
+    /// Costs one round trip. Call it after the application's code, so that it also follows that code's callbacks.
+    ///
+    /// @throws IllegalStateException without a transaction
+    public void register() {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                requireAlive();
+            }
+        });
+    }
+
+    private void requireAlive() {
+        try {
+            jdbc.sql("SELECT 1").query().singleValue();
+        } catch (UncategorizedSQLException e) {
+            var refusal = e.getSQLException();
+            if (refusal == null || !IN_FAILED_SQL_TRANSACTION.equals(refusal.getSQLState())) {
+                throw e;
+            }
+            throw new UnexpectedRollbackException(
+                    "A statement failed and its exception was caught, but PostgreSQL has aborted the transaction."
+                            + " Use ON CONFLICT, or a NESTED transaction around the statement.",
+                    e);
+        }
+    }
+}
