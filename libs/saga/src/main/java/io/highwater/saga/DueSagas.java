@@ -1,7 +1,6 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.consume.Backlog;
-import io.highwater.outbox.outage.Failure;
 import io.highwater.saga.store.SagaStore;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,18 +81,15 @@ public final class DueSagas {
                 due.get().flatMap(store::lock).ifPresent(sagas::wakeUp);
             });
         } catch (RuntimeException e) {
-            var failed = due.get();
-            if (failed.isEmpty() || Failure.of(e) == Failure.INFRASTRUCTURE) {
-                throw e;
-            }
-            putOff(failed.get(), e);
+            putOff(due.get().orElseThrow(() -> e), e);
         }
         lastLookNs = System.nanoTime();
         return due.get().isPresent();
     }
 
+    /// In an outage this throws too, and the saga stays due.
     private void putOff(UUID sagaId, RuntimeException cause) {
-        LOG.atError().addKeyValue("sagaId", sagaId).setCause(cause).log("a saga could not be woken; put off");
         transactions.executeWithoutResult(_ -> store.putOff(sagaId, clock.instant()));
+        LOG.atError().addKeyValue("sagaId", sagaId).setCause(cause).log("a saga could not be woken; put off");
     }
 }

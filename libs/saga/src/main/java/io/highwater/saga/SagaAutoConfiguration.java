@@ -1,5 +1,6 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.TraceContext;
 import io.highwater.outbox.consume.Backlog;
@@ -31,6 +32,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
@@ -91,11 +93,17 @@ public final class SagaAutoConfiguration {
             SagaStore store,
             Outbox outbox,
             ApplicationEventPublisher application,
+            DataSource dataSource,
             PlatformTransactionManager transactions,
             ObjectProvider<SagaOutlet.Counter> counter,
             ObjectProvider<TraceContext> traces,
             ObjectProvider<SagaTrace.Spans> spans) {
-        var outlet = new SagaOutlet(store, outbox, application, counter.getIfUnique(() -> SagaOutlet.Counter.NONE));
+        var outlet = new SagaOutlet(
+                store,
+                outbox,
+                application,
+                new CommitCheck(JdbcClient.create(dataSource)),
+                counter.getIfUnique(() -> SagaOutlet.Counter.NONE));
         var trace = new SagaTrace(
                 traces.getIfUnique(() -> TraceContext.NONE),
                 spans.getIfUnique(() -> SagaTrace.Spans.NONE),

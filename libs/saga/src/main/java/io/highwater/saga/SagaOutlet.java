@@ -1,6 +1,8 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.saga.engine.Decision.Command;
@@ -22,12 +24,19 @@ final class SagaOutlet {
     private final SagaStore store;
     private final Outbox outbox;
     private final ApplicationEventPublisher application;
+    private final CommitCheck commitCheck;
     private final Counter counter;
 
-    SagaOutlet(SagaStore store, Outbox outbox, ApplicationEventPublisher application, Counter counter) {
+    SagaOutlet(
+            SagaStore store,
+            Outbox outbox,
+            ApplicationEventPublisher application,
+            CommitCheck commitCheck,
+            Counter counter) {
         this.store = store;
         this.outbox = outbox;
         this.application = application;
+        this.commitCheck = commitCheck;
         this.counter = counter;
     }
 
@@ -47,6 +56,9 @@ final class SagaOutlet {
         if (state.status().isFinal() && !saga.state().status().isFinal()) {
             application.publishEvent(
                     new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
+            if (CurrentMessage.get().isEmpty()) { // A listener checks its whole batch.
+                commitCheck.register();
+            }
         }
     }
 

@@ -37,6 +37,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -56,6 +57,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.stereotype.Controller;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The library in a bare application: a data source, and no broker. The test hands the replies to the listener.
@@ -197,6 +199,50 @@ class SagasIT {
             deliver(app, "someone", command, List.of(new Sorry("a")));
 
             assertThat(ends).extracting(SagaEnded::type).containsExactly("deposit");
+        });
+    }
+
+    @Test
+    void anEndWhoseListenerCatchesAFailedStatementIsNotTakenForCommitted() {
+        application(paying("deposit")).withBean(Careless.class).run(app -> {
+            var id = app.getBean(Sagas.class).start("deposit", "a", ADA);
+
+            assertThatThrownBy(() -> app.getBean(Sagas.class)
+                            .operate(id, new Operation(Operation.Action.SKIP_STEP, "olga", "paid in cash")))
+                    .isInstanceOf(UnexpectedRollbackException.class);
+        });
+    }
+
+    record Careless(DataSource database) {
+        @EventListener(SagaEnded.class)
+        void onEnd() {
+            assertThatThrownBy(() -> JdbcClient.create(database)
+                            .sql("SELECT 1 / 0")
+                            .query()
+                            .singleValue())
+                    .hasMessageContaining("zero");
+        }
+    }
+
+    @Test
+    void aSagaWhoseTurnLooksLikeAnOutageIsPutOffWhileTheDatabaseAnswers() {
+        application(V1).run(app -> {
+            app.getBean(Sagas.class).start("trip", "times out", ADA);
+            JDBC.sql("""
+                CREATE FUNCTION cancel_turn() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE query_canceled; END';
+                CREATE TRIGGER cancel_turn BEFORE UPDATE OF state ON saga_instance EXECUTE FUNCTION cancel_turn();
+                UPDATE saga_instance SET wake_at = now() - interval '1 day'\
+                """).update();
+            try {
+                app.getBean(DueSagas.class).scan();
+            } finally {
+                JDBC.sql("DROP FUNCTION cancel_turn CASCADE").update();
+            }
+
+            assertThat(JDBC.sql("SELECT failed_turns FROM saga_instance")
+                            .query(Integer.class)
+                            .single())
+                    .isPositive();
         });
     }
 
