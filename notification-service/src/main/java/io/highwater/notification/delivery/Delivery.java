@@ -121,9 +121,9 @@ public class Delivery extends Aggregate<UUID> {
     /// @param attempt the one that sent the message, or [DeliveryReports#LATEST_ATTEMPT]
     /// @return false when the report says nothing new, and the delivery stays as it is
     public boolean onReport(int attempt, SendResult result, Instant now, RetryPolicy retries) {
-        var mayHaveGoneOut = status == DeliveryStatus.SENT || inDoubt || lease != null;
-        var isNews = result instanceof SendResult.Sent ? inDoubt : mayHaveGoneOut;
-        if (!isNews || (attempt != DeliveryReports.LATEST_ATTEMPT && hasFailedSince(attempt))) {
+        var latest = lease == null ? attempts : attempts + 1;
+        var reported = attempt == DeliveryReports.LATEST_ATTEMPT ? latest : attempt;
+        if (!isNews(reported, result)) {
             return false;
         }
         var before = status;
@@ -134,7 +134,16 @@ public class Delivery extends Aggregate<UUID> {
         if (before == DeliveryStatus.PARKED && !status.hasEnded()) {
             status = DeliveryStatus.PARKED; // It is in the hands of an operator.
         }
+        // A later attempt may have sent another copy, so the provider is asked before the next one.
+        inDoubt = reported < latest && status.isDeadLetter();
         return true;
+    }
+
+    private boolean isNews(int attempt, SendResult result) {
+        if (result instanceof SendResult.Sent) {
+            return inDoubt || (status.isDeadLetter() && lease == null);
+        }
+        return (status == DeliveryStatus.SENT || inDoubt || lease != null) && !hasFailedSince(attempt);
     }
 
     /// Then the fate of that attempt's message is known, and what has gone out since is another message.

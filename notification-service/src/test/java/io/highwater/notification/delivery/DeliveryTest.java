@@ -106,6 +106,15 @@ class DeliveryTest {
     }
 
     @Test
+    void aLateReportOfAMessageThatTheLookUpMissedCausesNoFurtherCopy() {
+        var sentAgain = on(cutOff(pending(), BASE), new SendResult.Sent("second"));
+        var refused = on(cutOff(pending(), BASE), BUSY);
+
+        assertThat(onReport(sentAgain, BUSY).inDoubt()).isTrue();
+        assertThat(onReport(refused, new SendResult.Sent("first")).status()).isEqualTo(DeliveryStatus.SENT);
+    }
+
+    @Test
     void aReportDoesNotTakeAParkedDeliveryFromItsOperator() {
         var parked = on(retrying(2), SILENT);
 
