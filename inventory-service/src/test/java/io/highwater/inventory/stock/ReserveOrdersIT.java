@@ -2,12 +2,14 @@ package io.highwater.inventory.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.inventory.ReserveStock;
 import io.highwater.contracts.inventory.StockLine;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.persistence.OldReservations;
 import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.testing.TestDatabase;
@@ -81,6 +83,19 @@ class ReserveOrdersIT {
             orders.reserve(id, id, demand(1)); // step, reservation, stock, the writes, commit
             orders.ship(id); // reservation, its lines, stock, the writes, commit
         });
+    }
+
+    /// More often than the pool has connections.
+    @Test
+    void aCommitThatIsRefusedGivesTheConnectionOfJpaBack(@Autowired JdbcClient sql) {
+        for (var i = 0; i < 10; i++) {
+            assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
+                        assertThatThrownBy(() -> sql.sql("SELECT 1 / 0").query().singleValue())
+                                .hasMessageContaining("zero");
+                        new CommitCheck(sql).register();
+                    }))
+                    .hasMessageContaining("exception was caught");
+        }
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.highwater.outbox;
 
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -19,7 +19,7 @@ public final class CommitCheck {
         this.jdbc = jdbc;
     }
 
-    /// Makes the commit of the current transaction throw [UnexpectedRollbackException] if the transaction is aborted.
+    /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted.
     /// Costs one round trip. Call it after the application's code, so that it also follows that code's callbacks.
     ///
     /// @throws IllegalStateException without a transaction
@@ -40,7 +40,8 @@ public final class CommitCheck {
             if (refusal == null || !IN_FAILED_SQL_TRANSACTION.equals(refusal.getSQLState())) {
                 throw e;
             }
-            throw new UnexpectedRollbackException(
+            // No TransactionException: Spring would skip the rollback, and Hibernate would keep the connection.
+            throw new InvalidDataAccessApiUsageException(
                     "A statement failed and its exception was caught, but PostgreSQL has aborted the transaction."
                             + " Use ON CONFLICT, or a NESTED transaction around the statement.",
                     e);

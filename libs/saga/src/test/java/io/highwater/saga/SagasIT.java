@@ -50,6 +50,7 @@ import org.springframework.boot.validation.autoconfigure.ValidationAutoConfigura
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -57,7 +58,6 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.stereotype.Controller;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The library in a bare application: a data source, and no broker. The test hands the replies to the listener.
@@ -209,7 +209,7 @@ class SagasIT {
 
             assertThatThrownBy(() -> app.getBean(Sagas.class)
                             .operate(id, new Operation(Operation.Action.SKIP_STEP, "olga", "paid in cash")))
-                    .isInstanceOf(UnexpectedRollbackException.class);
+                    .isInstanceOf(InvalidDataAccessApiUsageException.class);
         });
     }
 

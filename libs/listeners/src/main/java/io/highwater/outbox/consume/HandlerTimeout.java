@@ -1,7 +1,5 @@
 package io.highwater.outbox.consume;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionTimedOutException;
@@ -67,7 +64,7 @@ final class HandlerTimeout {
         private final long startNs = nowNs.getAsLong();
         private final String group;
         private final String subject;
-        private @Nullable Connection connection;
+        private @Nullable Backend backend;
         private @Nullable TransactionTimedOutException timedOut;
         private boolean closed;
 
@@ -76,13 +73,15 @@ final class HandlerTimeout {
             this.subject = subject;
         }
 
-        synchronized void uses(@Nullable Connection next) {
-            connection = next;
+        synchronized void uses(@Nullable Backend next) {
+            backend = next;
         }
 
-        /// After an abort, whatever is thrown is only its consequence.
-        synchronized RuntimeException explain(RuntimeException thrown) {
-            return timedOut == null ? thrown : timedOut;
+        /// After an abort, whatever else is thrown is only its consequence.
+        synchronized void throwIfAborted() {
+            if (timedOut != null) {
+                throw timedOut;
+            }
         }
 
         @Override
@@ -116,24 +115,12 @@ final class HandlerTimeout {
                 timedOut.setStackTrace(thread.getStackTrace());
                 LOG.atError().addKeyValue("group", group).setCause(timedOut).log("a handler hangs; aborting it");
             }
-            if (connection != null) {
-                disconnect(connection);
-                connection = null;
+            if (backend != null) {
+                backend.abort();
+                backend = null;
             }
             thread.interrupt();
             return true;
-        }
-    }
-
-    private static void disconnect(Connection connection) {
-        try {
-            // The server notices a closed socket only between statements.
-            if (connection.isWrapperFor(PGConnection.class)) {
-                connection.unwrap(PGConnection.class).cancelQuery();
-            }
-            connection.abort(Runnable::run);
-        } catch (SQLException e) { // closed already
-            LOG.atDebug().setCause(e).log("could not close the connection of a handler");
         }
     }
 }

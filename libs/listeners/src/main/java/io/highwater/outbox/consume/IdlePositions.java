@@ -19,8 +19,11 @@ import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 ///
 /// Thread-safety: each consumer's own thread publishes its events.
 final class IdlePositions implements ApplicationEventPublisher {
+    /// The former owner of a partition may finish a slow batch later, and commit an older offset.
+    private static final Duration REPEAT_PERIOD = Duration.ofSeconds(30);
+
     private final @Nullable ApplicationEventPublisher application;
-    private final Map<String, Map<TopicPartition, OffsetAndMetadata>> committed = new ConcurrentHashMap<>();
+    private final Map<String, Commit> committed = new ConcurrentHashMap<>();
 
     private IdlePositions(@Nullable ApplicationEventPublisher application) {
         this.application = application;
@@ -40,14 +43,16 @@ final class IdlePositions implements ApplicationEventPublisher {
         if (event instanceof ListenerContainerIdleEvent idle
                 && !idle.isPaused()
                 && idle.getConsumer().paused().isEmpty()) {
-            commit(idle.getListenerId(), idle.getConsumer());
+            commit(idle.getListenerId(), idle.getConsumer(), idle.getIdleTime() / REPEAT_PERIOD.toMillis());
         }
         if (application != null) {
             application.publishEvent(event);
         }
     }
 
-    private void commit(String listener, Consumer<?, ?> consumer) {
+    private record Commit(Map<TopicPartition, OffsetAndMetadata> positions, long period) {}
+
+    private void commit(String listener, Consumer<?, ?> consumer, long period) {
         var positions = new HashMap<TopicPartition, OffsetAndMetadata>();
         try {
             for (var partition : consumer.assignment()) {
@@ -56,7 +61,8 @@ final class IdlePositions implements ApplicationEventPublisher {
         } catch (TimeoutException _) { // a position is still being looked up; the next event comes soon
             return;
         }
-        if (!positions.equals(committed.put(listener, positions))) {
+        var commit = new Commit(positions, period);
+        if (!commit.equals(committed.put(listener, commit))) {
             consumer.commitAsync(positions, (_, failure) -> {
                 if (failure != null) {
                     committed.remove(listener);

@@ -3,6 +3,7 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.CommitCheck;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,13 +23,15 @@ final class ListenerTransactions {
 
     private final TransactionTemplate transactions;
     private final DataSource database;
+    private final JdbcClient jdbc;
     private final CommitCheck commitCheck;
     private final HandlerTimeout timeout;
 
     ListenerTransactions(PlatformTransactionManager manager, DataSource database, HandlerTimeout timeout) {
         this.transactions = new TransactionTemplate(manager);
         this.database = database;
-        this.commitCheck = new CommitCheck(JdbcClient.create(database));
+        this.jdbc = JdbcClient.create(database);
+        this.commitCheck = new CommitCheck(jdbc);
         this.timeout = timeout;
     }
 
@@ -45,13 +48,18 @@ final class ListenerTransactions {
         try (run) {
             transactions.executeWithoutResult(transaction -> {
                 TransactionSynchronizationManager.registerSynchronization(completion);
-                run.uses(DataSourceUtils.getConnection(database));
+                completion.backend = Backend.of(DataSourceUtils.getConnection(database));
+                run.uses(completion.backend);
                 work.accept(transaction);
                 commitCheck.register();
             });
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
             if (!completion.committed) {
-                throw run.explain(e);
+                if (completion.backend != null) {
+                    completion.backend.cancelAbandonedStatement(jdbc);
+                }
+                run.throwIfAborted();
+                throw e;
             }
             LOG.atError()
                     .addKeyValue("group", group)
@@ -62,6 +70,7 @@ final class ListenerTransactions {
 
     private static final class Completion implements TransactionSynchronization {
         private final HandlerTimeout.Run run;
+        private @Nullable Backend backend;
         private boolean committed;
 
         Completion(HandlerTimeout.Run run) {

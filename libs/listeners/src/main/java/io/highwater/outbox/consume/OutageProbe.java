@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /// Tells an outage from a failure that belongs to a message. The exception cannot: one message can cause a time-out or
@@ -14,12 +15,11 @@ import org.springframework.transaction.TransactionTimedOutException;
 ///
 /// Thread-safety: any thread.
 record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe cluster) {
-    /// The probe's own row may still fit into a page that exists.
     private static final String DISK_FULL = "53100";
 
     /// Whether an outage explains what a handler threw. To be called outside of a transaction.
     boolean explains(String group, RuntimeException thrown) {
-        return isDiskFull(thrown) || databaseIsDown(group) || (isFromKafka(thrown) && clusterIsDown());
+        return isCertain(thrown) || databaseIsDown(group) || (isFromKafka(thrown) && clusterIsDown());
     }
 
     /// Whether a failure means an outage, if no message can have caused it.
@@ -27,9 +27,11 @@ record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe 
         return thrown instanceof TransactionTimedOutException || Failure.of(thrown) == Failure.INFRASTRUCTURE;
     }
 
-    private static boolean isDiskFull(RuntimeException thrown) {
+    /// Outages in which the servers answer. The probe's row may still fit into a page that exists.
+    private static boolean isCertain(RuntimeException thrown) {
         return DeliveryFailures.causes(thrown)
-                .anyMatch(cause -> cause instanceof SQLException sql && DISK_FULL.equals(sql.getSQLState()));
+                .anyMatch(cause -> cause instanceof NotEnoughReplicasException
+                        || (cause instanceof SQLException sql && DISK_FULL.equals(sql.getSQLState())));
     }
 
     /// Writes, because a former primary still answers queries.

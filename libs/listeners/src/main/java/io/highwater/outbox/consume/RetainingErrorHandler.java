@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.springframework.kafka.listener.ConsumerRecordRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -60,12 +61,12 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
         }
     }
 
-    /// After a rebalance the container commits between a poll and the listener. If that times out, it drops the polled
-    /// records, and the position is beyond them.
+    /// After a rebalance the container commits between a poll and the listener. If that is broken off, it drops the
+    /// polled records, and the position is beyond them. Other commits fail alike, and then records are read twice.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
-        var rewound = !(thrown instanceof TimeoutException);
+        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);
         }
@@ -91,7 +92,7 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
                 }
             }
             return true;
-        } catch (TimeoutException _) {
+        } catch (TimeoutException | WakeupException _) {
             return false;
         }
     }

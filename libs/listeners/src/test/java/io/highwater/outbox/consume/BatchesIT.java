@@ -59,6 +59,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
@@ -299,6 +301,27 @@ class BatchesIT {
                     }))
                     .isInstanceOf(RecordFailure.Outage.class);
         }
+    }
+
+    @Test
+    void aStatementThatOutlivesItsSocketDoesNotBlockTheNextAttempt() {
+        var impatient = new DriverManagerDataSource(
+                TestDatabase.jdbcUrl("payments") + "?socketTimeout=1", "payments", "payments");
+        var attempts = new ListenerTransactions(new JdbcTransactionManager(impatient), impatient, timeout);
+
+        assertThatRuntimeException()
+                .isThrownBy(() -> attempts.execute(
+                        topic,
+                        "a slow statement",
+                        _ -> JdbcClient.create(impatient)
+                                .sql("SELECT pg_advisory_xact_lock(8), pg_sleep(600)")
+                                .query()
+                                .singleRow()));
+
+        await().atMost(PATIENCE)
+                .until(() -> jdbc.sql("SELECT pg_try_advisory_xact_lock(8)")
+                        .query(Boolean.class)
+                        .single());
     }
 
     @Test

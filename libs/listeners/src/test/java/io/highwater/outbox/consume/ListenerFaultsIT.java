@@ -163,7 +163,6 @@ class ListenerFaultsIT {
         pool.setConnectionTimeout(250); // Each attempt in an outage takes so long.
         try {
             for (var round = 0; round < disturbances.size(); round++) {
-                startMissing();
                 disturb(
                         disturbances.get(round),
                         tasks.subList(round * TASKS_A_ROUND, (round + 1) * TASKS_A_ROUND),
@@ -271,6 +270,8 @@ class ListenerFaultsIT {
             instance.setCommonErrorHandler(
                     DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database")));
             instance.setBatchInterceptor(new FailureCount(failedBatches));
+            // An instance that is stopped while it joins holds its group up for so long.
+            instance.getContainerProperties().getKafkaConsumerProperties().put("session.timeout.ms", "6000");
             instance.start();
             instances.add(instance);
         }
@@ -296,6 +297,7 @@ class ListenerFaultsIT {
     }
 
     private void sendAndAwaitAny(List<Task> some) {
+        startMissing();
         send(some);
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> !Collections.disjoint(seen, some));
     }
