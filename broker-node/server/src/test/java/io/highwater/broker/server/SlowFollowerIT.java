@@ -1,6 +1,7 @@
 package io.highwater.broker.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.ForwardingLogFile;
@@ -17,13 +18,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -34,11 +41,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The disk of node 3 hangs, while the node lives and counts as in sync. Node 1 leads all partitions.
+/// The disk of node 3 hangs, while the node lives and counts as in sync. Node 1 leads all partitions at first.
 @Timeout(60)
 class SlowFollowerIT {
     private static final String DELETED = "deleted";
     private static final String ELSEWHERE = "elsewhere";
+    private static final String MOVED = "moved";
+    private static final String SHORTENED = "shortened";
     private static final String RECODED = "recoded";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -76,6 +85,7 @@ class SlowFollowerIT {
                 Map.of(
                         "flush.mode", "group-commit",
                         "highwater.journal.bytes", "0",
+                        "broker.session.timeout.ms", "6000",
                         "transaction.state.log.num.partitions", "1",
                         "socket.request.max.bytes", "1048576",
                         "queued.max.request.bytes", "1048576"),
@@ -87,6 +97,8 @@ class SlowFollowerIT {
                             new NewTopic(Way.AFTER_THE_COORDINATOR.topic, everywhere),
                             new NewTopic(RECODED, everywhere).configs(Map.of("compression.type", "lz4")),
                             new NewTopic(DELETED, everywhere),
+                            new NewTopic(MOVED, everywhere),
+                            new NewTopic(SHORTENED, Map.of(0, List.of(1, 2))),
                             new NewTopic(ELSEWHERE, Map.of(0, List.of(1, 2)))))
                     .all()
                     .get();
@@ -158,6 +170,55 @@ class SlowFollowerIT {
         DISK.heal();
 
         assertThat(send(producer, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void aNewLeaderHearsOnlyOfWhatIsOnItsDisk() throws Exception {
+        var producer = producer(Map.of());
+        var partition = new TopicPartition(MOVED, 0);
+        assertThat(send(producer, MOVED)).succeedsWithin(PATIENCE);
+        DISK.hang();
+        var answer = send(producer, MOVED);
+        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+
+        try (var admin = cluster.admin(1)) {
+            var secondFirst = new NewPartitionReassignment(List.of(2, 1, 3));
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(secondFirst)))
+                    .all()
+                    .get();
+            admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get();
+        }
+
+        await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
+        DISK.heal();
+        assertThat(answer).succeedsWithin(PATIENCE);
+    }
+
+    /// Its empty log then begins at an offset that no flush has reached, and no append asks for one.
+    @Test
+    void itJoinsAPartitionWhoseFirstRecordsAreDeleted() throws Exception {
+        var partition = new TopicPartition(SHORTENED, 0);
+        assertThat(send(producer(Map.of()), SHORTENED)).succeedsWithin(PATIENCE);
+        try (var admin = cluster.admin(1)) {
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
+
+            var everywhere = new NewPartitionReassignment(List.of(1, 2, 3));
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(everywhere)))
+                    .all()
+                    .get();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(admin.describeTopics(List.of(SHORTENED))
+                                    .allTopicNames()
+                                    .get()
+                                    .get(SHORTENED)
+                                    .partitions()
+                                    .getFirst()
+                                    .isr())
+                            .hasSize(3));
+        }
     }
 
     /// On a socket, because the admin client hides these errors behind its retries.

@@ -58,18 +58,24 @@ public final class Following implements Role {
         return follower.next(view);
     }
 
-    /// Calls back when all records are as safe as the flush mode demands, or this role is over.
+    /// Whether all records are as safe as the flush mode demands.
+    public boolean isSafe() {
+        return log.durableOffset() >= log.nextOffset();
+    }
+
+    /// Calls back when the log [#isSafe], or this role is over.
     public void whenSafe(Runnable callback) {
-        if (isOver || log.durableOffset() >= log.nextOffset()) {
+        if (isOver || isSafe()) {
             callback.run();
         } else {
             waiting.add(callback);
+            partition.flush();
         }
     }
 
     /// More of the log may be durable.
     void durable() {
-        if (!waiting.isEmpty() && log.durableOffset() >= log.nextOffset()) {
+        if (!waiting.isEmpty() && isSafe()) {
             callBack();
         }
     }

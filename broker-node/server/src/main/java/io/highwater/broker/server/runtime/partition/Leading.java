@@ -273,7 +273,6 @@ public final class Leading implements Role {
 
     void reconfigure(int minInSyncReplicas) {
         carryOut(leader.reconfigure(minInSyncReplicas));
-        durable();
     }
 
     private ErrorCode carryOut(List<ReplicationEffect> effects) {

@@ -223,6 +223,8 @@ public final class Partition {
         if (role instanceof Leading leading) {
             leading.reconfigure(minInsyncReplicas);
         }
+        // Another flush mode may count more of the log as durable.
+        durable();
     }
 
     /// What can be read here.
@@ -508,6 +510,12 @@ public final class Partition {
     }
 
     // --- the disk
+
+    /// Plans a flush of what is not durable. Appends do that themselves; a log that starts over or gets another flush
+    /// mode does not.
+    void flush() {
+        commit.catchUp();
+    }
 
     /// More of the log is durable.
     void durable() {

@@ -71,7 +71,7 @@ final class ReplicaFetcher {
         READY,
         /// a request will be sent in this turn of the event loop
         SENDING,
-        /// the leader has the request, or its answer is being worked on
+        /// the request waits for the disk or is at the leader, or its answer is being worked on
         BUSY
     }
 
@@ -166,18 +166,21 @@ final class ReplicaFetcher {
             owner.ended(this);
             return;
         }
+        state = State.BUSY;
         if (sessionEpoch == 0) {
             leader = owner.address(leaderId);
+            changed.addAll(entries.values());
+        }
+        if (waitsForDisk()) {
+            return;
         }
         long brokerEpoch = owner.brokerEpoch();
         if (leader.isEmpty() || brokerEpoch < 0) {
-            state = State.BUSY;
             sendLater(EPOCH_PAUSE_MS);
             return;
         }
         FetchRequest request = request(brokerEpoch);
         long askedNs = shard.nanoTime();
-        state = State.BUSY;
         owner.peers()
                 .ask(
                         shard,
@@ -196,6 +199,26 @@ final class ReplicaFetcher {
                 });
     }
 
+    /// A request tells the leader that all records before its offsets are safe here. Not only those of the last answer
+    /// may be unsafe: a partition also brings records from another fetcher or an earlier role.
+    private boolean waitsForDisk() {
+        for (Entry entry : changed) {
+            Optional<Following> following = entry.partition.following();
+            if (following.isPresent() && !following.get().isSafe()) {
+                unsafeLogs++;
+                following.get().whenSafe(this::logIsSafe);
+            }
+        }
+        return unsafeLogs > 0;
+    }
+
+    private void logIsSafe() {
+        unsafeLogs--;
+        if (unsafeLogs == 0) {
+            send();
+        }
+    }
+
     private FetchRequest request(long brokerEpoch) {
         var request = new FetchRequest()
                 .replicaState(new FetchRequest.ReplicaState()
@@ -206,9 +229,7 @@ final class ReplicaFetcher {
                 .maxBytes(settings.maxBytes())
                 .sessionId(sessionId)
                 .sessionEpoch(sessionEpoch);
-        if (sessionEpoch == 0) {
-            changed.addAll(entries.values());
-        } else {
+        if (sessionEpoch != 0) {
             forget(request);
         }
         forgotten.clear();
@@ -290,8 +311,6 @@ final class ReplicaFetcher {
         }
         sessionId = answer.sessionId();
         sessionEpoch = sessionEpoch == Integer.MAX_VALUE ? 1 : sessionEpoch + 1;
-        // The callbacks of logs that are safe at once must not send before all are looked at.
-        unsafeLogs = 1;
         for (FetchResponse.FetchableTopicResponse topic : answer.responses()) {
             for (FetchResponse.PartitionData data : topic.partitions()) {
                 Entry entry = entries.get(new Key(topic.topicId(), data.partitionIndex()));
@@ -301,7 +320,7 @@ final class ReplicaFetcher {
             }
         }
         owner.answered(this);
-        logIsSafe();
+        send();
     }
 
     private void take(Entry entry, FollowerFetch asked, FetchResponse.PartitionData data) {
@@ -353,16 +372,6 @@ final class ReplicaFetcher {
     private void goOn(Entry entry, Following following, FollowerFetch asked) {
         if (!following.next().equals(asked) || entry.partition.logStartOffset() != entry.logStartOffset) {
             changed.add(entry);
-            unsafeLogs++;
-            following.whenSafe(this::logIsSafe);
-        }
-    }
-
-    /// The next request says that the records of the last one are here: not before they are as safe as that means.
-    private void logIsSafe() {
-        unsafeLogs--;
-        if (unsafeLogs == 0) {
-            send();
         }
     }
 
