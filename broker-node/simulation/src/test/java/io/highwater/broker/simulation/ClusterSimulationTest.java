@@ -3,7 +3,6 @@ package io.highwater.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -43,10 +42,11 @@ class ClusterSimulationTest {
 
     private static final List<Simulation.Outcome> OUTCOMES = new ArrayList<>();
 
+    /// One at a time. Two histories can meet at a monitor of the JDK, and [Fibers] abandons the fiber that is next in
+    /// line there. Every thread behind it then waits for ever.
     @BeforeAll
     static void runTheHistories() {
-        Explore.seeds(seeds().distinct().iterator(), OUTCOMES::add);
-        OUTCOMES.sort(Comparator.comparingLong(Simulation.Outcome::seed));
+        seeds().distinct().sorted().forEach(seed -> OUTCOMES.add(Simulation.run(seed, false)));
     }
 
     private static LongStream seeds() {

@@ -2,16 +2,18 @@ package io.highwater.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Puts bugs back that brokers have had, and wants the simulation to notice each of them. A checker that finds nothing
 /// proves nothing until it has found something. Bugs that show rarely are for the tests of the rules themselves.
-@Execution(ExecutionMode.CONCURRENT)
+///
+/// The mutations run one at a time, for the reason that [ClusterSimulationTest] gives.
+@Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MutationTest {
     private static final int MOST_SEEDS = 60;
     private static final String LOG = "log/src/main/java/io/highwater/broker/log/";
