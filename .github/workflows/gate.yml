@@ -1,0 +1,53 @@
+name: Gate
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: gate-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  gate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # .ci/run installs Debian's packages, as root.
+    container:
+      image: debian:12
+      # Without an init process, the processes that tests kill would remain as zombies.
+      options: --init --shm-size=1g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install git
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends ca-certificates git procps
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      # Not the cache of setup-java: it looks in $HOME, which in a container is not the home that Maven uses.
+      - uses: actions/cache@v5
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - run: .ci/run
+      - name: Keep the reports and logs
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports
+          path: |
+            **/target/*-reports/
+            system-tests/target/platform/logs/
