@@ -19,6 +19,7 @@
     <module>build/compiler</module>
     <module>build/formatter</module>
     <module>build/manual</module>
+    <module>build/test-names</module>
     <module>broker-node</module>
     <module>libs</module>
     <module>order-service</module>
@@ -45,6 +46,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
+    <oldest.maven.version>3.8.7</oldest.maven.version>
     <format.skip>false</format.skip>
     <!-- Only the libraries, the broker and this POM are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -82,6 +84,7 @@
     <snappy.version>1.1.10.7</snappy.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <springdoc.version>3.2.0</springdoc.version>
+    <surefire.version>3.6.1</surefire.version>
     <twilio.version>13.0.1</twilio.version>
     <zstd.version>1.5.7-17</zstd.version>
 
@@ -90,6 +93,34 @@
     <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
     <!-- Tests that hang fail their module after this time. 0 is no limit. -->
     <test.module.seconds>1800</test.module.seconds>
+    <!-- Tests with the tag full run only in the full tier, or by name. -->
+    <excludedGroups>full</excludedGroups>
+    <surefire.excludedGroups>${excludedGroups}</surefire.excludedGroups>
+    <failsafe.excludedGroups>${excludedGroups}</failsafe.excludedGroups>
+    <test.names.phase>generate-test-sources</test.names.phase>
+
+    <!-- For programs and tests alike. -->
+    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
+    <!-- Tests that have findings and are not checked. Take a file off when you mend it; add none. No white space. -->
+    <errorprone.unchecked.tests><!--
+      -->boot/ComposeConnectionIT|boot/ServiceConnectionIT|cleanup/OffsetMapTest|command/CopyIT|<!--
+      -->compatibility/Command|compatibility/KillIT|compatibility/ZeroCopyIT|consume/BatchesIT|<!--
+      -->consume/RetainingErrorHandlerTest|controller/PartitionChangeOracleTest|coordinator/LogReplayTest|<!--
+      -->engine/SimulatedWorld|failover/FailOverIT|failover/RollingUpgrade|faults/RealProcesses|fcm/FcmProviderIT|<!--
+      -->group/GroupAdminTest|housekeeping/OutboxDaysIT|interchange/ClusterContent|interchange/WrittenByApacheKafka|<!--
+      -->log/CompactionSimulationTest|log/KafkaToolsIT|log/LogCrashSimulationTest|matrix/Recording|<!--
+      -->net/ConnectionTest|oracle/MessageClasses|oracle/RandomMessage|orchestrator/SharedDatabaseIT|<!--
+      -->orchestrator/TwoInstancesIT|order/OrderStreamIT|partition/AppendWaitersTest|partition/PartitionRolesTest|<!--
+      -->platform/ComposeFileTest|raft/SafetyCheck|relay/ManagedClusterPolicy|replication/SimulatedPartition|<!--
+      -->security/SecuredClusterIT|server/AdminIT|server/CompactionIT|server/ConfigAdminIT|server/ConsumerGroupsIT|<!--
+      -->server/EveryVersionIT|server/FetchSizesIT|server/FirstBatchIT|server/GroupsIT|server/HostileRequestsIT|<!--
+      -->server/KafkaMetricsIT|server/LogDirectoriesIT|server/OffsetAdminIT|server/ProducerConsumerIT|<!--
+      -->server/QuotasIT|server/RandomMessages|server/ReassignmentIT|server/ReplicationIT|server/RunningCluster|<!--
+      -->server/SourceTest|server/TopicFormatIT|server/TransactionsIT|server/UnusableStartIT|smtp/FakeMailServer|<!--
+      -->source/SupervisorTest|spring/SpringIT|store/SimulatedDisk|system/AccessIT|system/ConsolePagesIT|<!--
+      -->system/InsightsTrials|system/SteadyOrders|testcontainers/HighwaterContainerIT|testkit/EmbeddedBrokerIT|<!--
+      -->tool/ToolRunner|transaction/RequestWalk|twilio/TwilioProviderIT<!--
+    --></errorprone.unchecked.tests>
   </properties>
 
   <dependencyManagement>
@@ -456,7 +487,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
         </plugin>
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
@@ -526,6 +557,8 @@
               <!-- Of the compiler's own classes. -->
               <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
               <arg>-J-XX:-BytecodeVerificationRemote</arg>
+              <arg>-XDcompilePolicy=simple</arg>
+              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
           </configuration>
           <executions>
@@ -534,9 +567,7 @@
               <configuration>
                 <compilerArgs combine.children="append">
                   <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -545,6 +576,7 @@
               <configuration>
                 <compilerArgs combine.children="append">
                   <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
                 </compilerArgs>
                 <proc>none</proc>
               </configuration>
@@ -576,7 +608,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[${oldest.maven.version},)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
@@ -608,8 +640,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>${surefire.version}</version>
         <configuration>
+          <excludedGroups>${surefire.excludedGroups}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
@@ -623,6 +656,7 @@
           <!-- Not the packaged jar, because Spring Boot's jar cannot be used as a class path. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <skipTests>${skipTests}</skipTests>
+          <excludedGroups>${failsafe.excludedGroups}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
@@ -689,10 +723,93 @@
         <module>build/archives</module>
       </modules>
     </profile>
-    <!-- The random tests with more of their fixed seeds, and the long variants of others. -->
+    <!-- All tests. With -Dgroups=full, only those that mvn verify leaves out. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- A test that is named runs whatever its tier, and a name that selects none fails the build. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+        <!-- Not for the parents, which are built before the plugin. -->
+        <file>
+          <exists>${basedir}/src</exists>
+        </file>
+      </activation>
+      <properties>
+        <surefire.excludedGroups/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.highwater</groupId>
+            <artifactId>test-names-maven-plugin</artifactId>
+            <version>${project.version}</version>
+            <executions>
+              <execution>
+                <id>named-unit-tests</id>
+                <phase>${test.names.phase}</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <names>${test}</names>
+                  <failIfNoSpecifiedTests>${surefire.failIfNoSpecifiedTests}</failIfNoSpecifiedTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+        <!-- Not for the parents, which are built before the plugin. -->
+        <file>
+          <exists>${basedir}/src</exists>
+        </file>
+      </activation>
+      <properties>
+        <failsafe.excludedGroups/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.highwater</groupId>
+            <artifactId>test-names-maven-plugin</artifactId>
+            <version>${project.version}</version>
+            <executions>
+              <execution>
+                <id>named-integration-tests</id>
+                <phase>${test.names.phase}</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <names>${it.test}</names>
+                  <failIfNoSpecifiedTests>${failsafe.failIfNoSpecifiedTests}</failIfNoSpecifiedTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The full tier, its random tests with more of their fixed seeds, and the long variants of others. -->
     <profile>
       <id>long</id>
       <properties>
+        <excludedGroups/>
         <test.module.seconds>0</test.module.seconds>
       </properties>
       <build>
@@ -717,7 +834,6 @@
                 <chaos.seconds>600</chaos.seconds>
                 <folders.all>true</folders.all>
                 <gaps.all>true</gaps.all>
-                <images.all>true</images.all>
                 <listener.seeds>30</listener.seeds>
               </systemPropertyVariables>
             </configuration>

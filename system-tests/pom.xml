@@ -242,6 +242,9 @@
   <profiles>
     <profile>
       <id>archives</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <dependencies>
         <!-- It builds the archives. -->
         <dependency>
@@ -276,6 +279,7 @@
     <profile>
       <id>on-apache-kafka</id>
       <properties>
+        <excludedGroups/>
         <system.cluster>apache-kafka</system.cluster>
         <platform.data>${project.build.directory}/platform-on-apache-kafka-${apache.kafka.nodes}</platform.data>
       </properties>

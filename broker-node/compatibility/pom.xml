@@ -168,6 +168,9 @@
     <!-- Asked for by name: a live Apache Kafka answers, and what it says replaces the recordings of its version. -->
     <profile>
       <id>record-kafka</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <build>
         <plugins>
           <plugin>

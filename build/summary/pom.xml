@@ -10,7 +10,7 @@
 
   <artifactId>test-summary</artifactId>
   <name>Highwater :: Build :: Summary</name>
-  <description>Says at the end of a build which tests were skipped, and what they need</description>
+  <description>Says at the end of a build which tests did not run, and why</description>
 
   <properties>
     <!-- It runs inside Maven. -->

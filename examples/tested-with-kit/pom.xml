@@ -18,6 +18,9 @@
   <properties>
     <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- In a build of several modules, a test that is named may be in another one. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>

@@ -11,12 +11,14 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /// An operator and the dead letters, over REST.
+@Tag("full")
 class RedriveIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_554_000_000L);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

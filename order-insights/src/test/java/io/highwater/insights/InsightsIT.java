@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -183,6 +184,7 @@ class InsightsIT {
 
     @Test
     @Order(4)
+    @Tag("full")
     void numbersAreWholeWhileAnEmptyInstanceJoinsBothRebuildAndOneLeaves() throws Exception {
         JsonNode before = instance.get("");
         try (Instance first = instance) {
@@ -202,6 +204,7 @@ class InsightsIT {
 
     @Test
     @Order(5)
+    @Tag("full")
     void morePartitionsBeginANewGeneration() throws Exception {
         JsonNode before = instance.get("");
         admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3))).all().get();
@@ -212,6 +215,7 @@ class InsightsIT {
 
     @Test
     @Order(6)
+    @Tag("full")
     void aRebuildFromAShortenedLogMustBeForcedAndSaysSo() throws Exception {
         admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(2)))
                 .all()
@@ -225,6 +229,7 @@ class InsightsIT {
 
     @Test
     @Order(7)
+    @Tag("full")
     void aDeletedTopicLowersNoNumberUntilARebuildIsForced() throws Exception {
         int placed = instance.get("").at("/totals/placed").asInt();
 

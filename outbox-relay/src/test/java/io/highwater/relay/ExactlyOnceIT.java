@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Apache Kafka has transactions: a consumer of committed records sees every row once, whatever happens to the relay.
 /// This one also refuses settings of topics as managed clusters do.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class ExactlyOnceIT {
     @TempDir
     private static Path directory;

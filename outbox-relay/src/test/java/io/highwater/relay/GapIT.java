@@ -25,6 +25,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whatever takes rows out of the stream: each row arrives once and in its order, and until then the status says why
 /// it does not. Every test begins with five rows that were sent. `-Plong` adds further ways to lose a row.
+@Tag("full")
 class GapIT {
     private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"
             + " WITH (publish = 'insert', publish_via_partition_root = true)";

@@ -362,7 +362,7 @@ class RelayIT {
 
     /// A new connection for each question would cost both sides more than all rows of a quiet day.
     @Test
-    void anIdleSourceOpensNoConnections() throws SQLException, InterruptedException {
+    void anIdleSourceOpensNoConnections() throws SQLException {
         startRelay();
         awaitStreaming();
         await().until(() -> status().lagBytes() != null);
@@ -370,9 +370,9 @@ class RelayIT {
         try (var connection = database.connect()) {
             var before = OutboxDatabase.count(connection, sessions);
 
-            Thread.sleep(2_000);
-
-            assertThat(OutboxDatabase.count(connection, sessions)).isLessThanOrEqualTo(before + 1);
+            await().during(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(OutboxDatabase.count(connection, sessions))
+                            .isLessThanOrEqualTo(before + 1));
         }
     }
 

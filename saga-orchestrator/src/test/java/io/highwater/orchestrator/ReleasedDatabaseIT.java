@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /// A database of the released orchestrator, with sagas in every state, is opened by this one.
+@Tag("full")
 class ReleasedDatabaseIT {
     private static final String DATABASE = "released_sagas";
     private static final Instant LAST_WRITE = Instant.parse("2026-12-01T10:35:23.002Z");

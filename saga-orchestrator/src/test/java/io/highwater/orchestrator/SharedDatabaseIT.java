@@ -15,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Crashes, restarts and two instances: what is in the database is all that counts.
+@Tag("full")
 class SharedDatabaseIT {
     private static final TestClock CLOCK = new TestClock();
     private static SagaService first;

@@ -27,12 +27,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Two instances on one broker and one database: they share the partitions, and when one goes the other does all of it.
 /// The test is the relay and the participants.
+@Tag("full")
 class TwoInstancesIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

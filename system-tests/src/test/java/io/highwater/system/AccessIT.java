@@ -32,6 +32,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// On a secured platform every party can do its own work, and nothing else.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class AccessIT {
     private static final String CUSTOMER = "auth0|a/b%c";
 

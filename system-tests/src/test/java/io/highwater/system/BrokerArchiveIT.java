@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// The broker alone, by the scripts that people know from Apache Kafka.
 @EnabledIfSystemProperty(named = "archives", matches = ".+", disabledReason = "needs -Parchives")
+@Tag("full")
 class BrokerArchiveIT {
     private final Path home = Archive.unpack("highwater-broker-*.tar.gz");
 

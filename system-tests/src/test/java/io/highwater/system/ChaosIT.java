@@ -10,12 +10,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Every process is killed while orders come, and some are restarted or paused. `-Dchaos.seed=N` does it in another
 /// order.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class ChaosIT {
     private static final Duration DURATION = Duration.ofSeconds(Integer.getInteger("chaos.seconds", 30));
     private static final int SEED = Integer.getInteger("chaos.seed", 1);

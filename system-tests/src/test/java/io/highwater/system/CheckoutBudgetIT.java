@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What an order costs, in the counts that `load` prints. On a slow machine more of the processes' idle work
 /// counts, but more orders share a batch. The tests of each service hold the counts of a message that comes alone.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class CheckoutBudgetIT {
     private static final int ROUND_TRIPS = 160;
     private static final int TRANSACTIONS = 22;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         matches = "true",
         disabledReason = "needs a restart of the platform")
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class ClassArchiveIT {
     private static final Pattern ARCHIVE = Pattern.compile("/class-archives/([\\w-]+)\\.\\w+\\.jsa");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @ExtendWith(PlatformLifecycle.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class ConsoleIT {
     private final Platform platform = Platform.running().secured();
     private final Shop shop = Shop.of(platform);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -39,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 @EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @ExtendWith(PlatformLifecycle.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class ConsolePagesIT {
     private static final String HTML = "<img src=x onerror=alert(1)>";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,6 +30,7 @@ class EventsIT {
     }
 
     @Test
+    @Tag("full")
     void everythingThatIsSentIsSentAsItIsDescribed() throws Exception {
         var shipped = shop.place("alice", "book", 1);
         var outOfStock = shop.place("bob", "unicorn", 1);

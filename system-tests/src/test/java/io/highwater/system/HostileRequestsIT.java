@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// `-Dhostile.requests=100000` runs for longer, `-Dhostile.seed=N` sends other requests.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class HostileRequestsIT {
     private static final int REQUESTS = Integer.getInteger("hostile.requests", 60);
     private static final long SEED = Long.getLong("hostile.seed", 1);

@@ -23,14 +23,11 @@ record Image(Path folder, String jar) {
     private static final Pattern COPY = Pattern.compile("COPY (?:--from=\\S+ )?(\\S+) ([^/ ]\\S*)");
 
     /// Does what the build stage does after Maven.
-    ///
-    /// @param programs `all` or `runner`
-    static void extractLayers(Path work, String programs) throws IOException, InterruptedException {
+    static void extractLayers(Path work) throws IOException, InterruptedException {
         var script = new ProcessBuilder(
                         "bash",
                         "infrastructure/docker/extract-layers",
-                        work.resolve("layers").toString(),
-                        programs)
+                        work.resolve("layers").toString())
                 .directory(SOURCES.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(work.resolve("layers.log").toFile());

@@ -14,20 +14,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each program starts from exactly the files that its image gets.
+@Tag("full")
 class ImagesIT {
     @TempDir
     private static Path work;
 
     @BeforeAll
     static void extractLayers() throws Exception {
-        Image.extractLayers(work, Boolean.getBoolean("images.all") ? "all" : "runner");
+        Image.extractLayers(work);
     }
 
     @Test
@@ -59,7 +60,6 @@ class ImagesIT {
                 "order-insights",
                 "console"
             })
-    @EnabledIfSystemProperty(named = "images.all", matches = "true", disabledReason = "needs -Dimages.all=true")
     void aSpringApplicationStarts(String program) throws Exception {
         var image = Image.of(work, program);
 
@@ -75,7 +75,6 @@ class ImagesIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "images.all", matches = "true", disabledReason = "needs -Dimages.all=true")
     void theConnectWorkerBecomesHealthyOnTheBroker() throws Exception {
         var address = "127.0.0.1:" + freePort();
         var port = String.valueOf(freePort());

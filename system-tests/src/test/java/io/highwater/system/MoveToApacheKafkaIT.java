@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A platform full of unfinished orders moves from the bundled broker to Apache Kafka.
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
+@Tag("full")
 class MoveToApacheKafkaIT {
     private static final String RUN = "move";
     private static final Duration DURATION = Duration.ofMinutes(1);

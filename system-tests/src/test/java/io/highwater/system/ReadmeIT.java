@@ -6,39 +6,78 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.Ports;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The first `curl` of a README, as it stands there.
-@EnabledIf(value = "io.highwater.system.Installed#hasCurl", disabledReason = "needs the package curl")
+@ParameterizedClass
+@ValueSource(strings = {"README.md", "build/archives/platform/README.md"})
 @ExtendWith(PlatformLifecycle.class)
 class ReadmeIT {
     private static final Pattern CURL = Pattern.compile("(?m)^curl (.*\\\\\\n)*.*");
 
+    /// The whole command, so that nothing in it goes untested.
+    private static final Pattern POST =
+            Pattern.compile("curl localhost:8081(?<path>/\\S*) -H '(?<header>[\\w-]+): (?<value>[^']*)'"
+                    + "(?: |\\\\\\n)+-d '(?<body>[^']*)'");
+
     private final Platform platform = Platform.running();
+    private final String command;
 
     @TempDir
     private Path home;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "build/archives/platform/README.md"})
-    void itPlacesAnOrderWhoseSagaAndNotificationsAreInTheLog(String readme) throws IOException, InterruptedException {
+    ReadmeIT(String readme) throws IOException {
         var curl = CURL.matcher(Files.readString(Path.of(System.getProperty("repository.root"), readme)));
         assertThat(curl.find()).isTrue();
+        command = curl.group();
+    }
 
-        String order =
-                JsonMapper.shared().readTree(run(curl.group())).path("orderId").asString();
+    /// Sent by Java, because a machine may lack curl.
+    @Test
+    void itsRequestPlacesAnOrderWhoseSagaAndNotificationsAreInTheLog() throws IOException, InterruptedException {
+        var post = POST.matcher(command);
+        assertThat(post.matches()).as("%s is like %s", command, POST).isTrue();
+        int port = platform.directory().ports().of(Ports.ORDER);
+        var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + post.group("path")))
+                .header(post.group("header"), post.group("value"))
+                .POST(BodyPublishers.ofString(post.group("body")));
+        Addresses.in(platform.directory())
+                .token()
+                .ifPresent(token -> request.header("Authorization", "Bearer " + token));
 
-        assertThat(order).isNotEmpty();
+        try (var client = HttpClient.newHttpClient()) {
+            awaitInTheLog(client.send(request.build(), BodyHandlers.ofString()).body());
+        }
+    }
+
+    @Test
+    @EnabledIf(value = "io.highwater.system.Installed#hasCurl", disabledReason = "needs the package curl")
+    @Tag("full")
+    void itDoesTheSameInAShell() throws IOException, InterruptedException {
+        awaitInTheLog(runInAShell());
+    }
+
+    private void awaitInTheLog(String answer) {
+        String order = JsonMapper.shared().readTree(answer).path("orderId").asString();
+
+        assertThat(order).as(answer).isNotEmpty();
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(platform.log("platform").lines().filter(line -> line.contains(order)))
                         .anyMatch(line -> line.matches("saga-orchestrator .* completed .*"))
@@ -46,7 +85,7 @@ class ReadmeIT {
     }
 
     /// curl's own settings lead it to the ports of the tests, so the command stays as it is.
-    private String run(String command) throws IOException, InterruptedException {
+    private String runInAShell() throws IOException, InterruptedException {
         var directory = platform.directory();
         String token = Addresses.in(directory)
                 .token()

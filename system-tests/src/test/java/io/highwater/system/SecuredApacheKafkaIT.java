@@ -21,12 +21,14 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Every process of the platform gets through TLS, a login and ACLs by the settings that
 /// `docs/running-on-kafka.md` names.
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
+@Tag("full")
 class SecuredApacheKafkaIT {
     /// Beside the shared platform.
     private static final int PORT_OFFSET = 2_000;

@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Against one real node that wants all there is: TLS, a client's certificate, and a user with a password (PLAIN).
 @Timeout(60)
+@Tag("full")
 class ClusterProbeTlsIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
 

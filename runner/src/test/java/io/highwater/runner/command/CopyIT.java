@@ -28,10 +28,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `copy` and `move` between two clusters, with and without `--dry-run`.
+@Tag("full")
 class CopyIT {
     private static final int MEGABYTE = 1 << 20;
     private static final TopicPartition ORDERS = new TopicPartition("orders", 1);

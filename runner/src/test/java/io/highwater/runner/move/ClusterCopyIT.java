@@ -27,10 +27,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// From the bundled broker to Apache Kafka.
+@Tag("full")
 class ClusterCopyIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
 

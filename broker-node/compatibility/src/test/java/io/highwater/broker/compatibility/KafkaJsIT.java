@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// kafkajs, which speaks no flexible version at all: the low end of what we advertise.
+@Tag("full")
 class KafkaJsIT {
     private static final int COUNT = 100;
 

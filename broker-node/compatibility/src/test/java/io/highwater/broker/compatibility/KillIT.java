@@ -26,12 +26,14 @@ import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The promise of acks=all: kill -9 under load, again and again, loses nothing that was acknowledged, and an
 /// idempotent producer leaves nothing twice and nothing out of order. `-Dkill.rounds=100` kills more often,
 /// and `-Dkill.seed=N` at other moments.
+@Tag("full")
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("kill.rounds", 5);
     private static final int PARTITIONS = 3;

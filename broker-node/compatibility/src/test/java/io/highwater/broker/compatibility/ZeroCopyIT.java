@@ -28,11 +28,13 @@ import org.apache.kafka.common.requests.FetchSnapshotRequest;
 import org.apache.kafka.common.requests.FetchSnapshotResponse;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Records of topics leave by `sendfile`, those of a metadata snapshot are read into memory first, and the metrics tell
 /// one from the other.
+@Tag("full")
 class ZeroCopyIT {
     private static final int RECORDS = 2_000;
     private static final int RECORD_BYTES = 1_024;

@@ -21,12 +21,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A socket takes the place of the third replica and fetches badly, while the other two nodes go on.
 @Timeout(60)
+@Tag("full")
 class BadFollowerIT {
     private static final String TOPIC = "followed";
     private static final short VERSION = 17;

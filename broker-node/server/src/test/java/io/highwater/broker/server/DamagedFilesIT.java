@@ -26,11 +26,13 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bit flips in each kind of file that a node writes. The node says so, and serves its records as before unless they
 /// are what was hit. `DamagedJournalTest` does the same for the journal, and [DamagedMetadataIT] for metadata records.
+@Tag("full")
 class DamagedFilesIT {
     private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
     private static final String METADATA = "__cluster_metadata-0/";

@@ -41,10 +41,12 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A disk that fills up in the middle of a load.
+@Tag("full")
 class FullDiskIT {
     private static final String TOPIC = "filling";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);

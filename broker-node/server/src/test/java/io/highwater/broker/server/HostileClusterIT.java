@@ -37,6 +37,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dhostile.rounds=N` goes through them N times, each with other callers and contents; `-Dhostile.seed=N` sends
 /// others.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class HostileClusterIT {
     private static final int ROUNDS = Integer.getInteger("hostile.rounds", 1);
     private static final long SEED = Long.getLong("hostile.seed", 1);

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// client does not notice. Afterwards they take no memory any more.
 ///
 /// `-Dhostile.requests=1000000` runs for longer, `-Dhostile.seed=N` sends other requests.
+@Tag("full")
 class HostileRequestsIT {
     private static final int REQUESTS = Integer.getInteger("hostile.requests", 3_000);
     private static final long SEED = Long.getLong("hostile.seed", 1);

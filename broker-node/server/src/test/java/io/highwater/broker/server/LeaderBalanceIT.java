@@ -11,10 +11,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes with the default settings.
+@Tag("full")
 class LeaderBalanceIT {
     /// Well below `leader.imbalance.check.interval.seconds`.
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -45,10 +45,12 @@ import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node with several log directories when one of them, or what lies in it, cannot be used.
+@Tag("full")
 class LogDirectoriesIT {
     private static final String TOPIC = "spread";
     private static final int PARTITIONS = 6;

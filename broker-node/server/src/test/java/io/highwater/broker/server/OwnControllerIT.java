@@ -36,6 +36,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Brokers with a controller of their own, without logins: each kind of listener serves what is its own, and the
 /// brokers' settings count where Apache Kafka's do.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class OwnControllerIT {
     private static final int CONTROLLER = RunningCluster.CONTROLLER;
 

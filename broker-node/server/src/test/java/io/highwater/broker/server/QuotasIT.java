@@ -34,10 +34,12 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real clients under quotas. Rates are averaged over two seconds, so that they bite soon.
+@Tag("full")
 class QuotasIT {
     private static final int RATE = 100_000;
     private static final String VALUE = "x".repeat(5_000);

@@ -23,10 +23,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bit that flips in a closed segment while the node runs.
+@Tag("full")
 class ScrubberIT {
     private static final TopicPartition PARTITION = new TopicPartition("cold", 0);
     private static final int RECORDS = 40;

@@ -20,6 +20,7 @@ import javax.security.auth.login.Configuration;
 import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Keys, JAAS files and formatted folders as people really have them: each works, or the start names the cause.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class SecurityFilesIT {
     private static final String PASSWORD = "secret";
     private static final String JAAS_PROPERTY = "java.security.auth.login.config";

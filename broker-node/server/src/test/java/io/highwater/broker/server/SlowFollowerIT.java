@@ -35,6 +35,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The disk of node 3 hangs, while the node lives and counts as in sync. Node 1 leads all partitions at first.
 @Timeout(60)
+@Tag("full")
 class SlowFollowerIT {
     private static final String DELETED = "deleted";
     private static final String ELSEWHERE = "elsewhere";

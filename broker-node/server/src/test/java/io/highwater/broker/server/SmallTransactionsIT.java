@@ -21,10 +21,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a transaction of one record costs on three nodes, in requests.
+@Tag("full")
 class SmallTransactionsIT {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final Pattern REQUESTS = Pattern.compile("highwater_requests_total\\{api=\"(\\w+)\"} (\\S+)");

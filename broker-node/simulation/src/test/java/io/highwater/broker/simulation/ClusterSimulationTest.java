@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The same histories in every build; [Explore] runs new ones.
+/// The same histories in every run; [Explore] runs new ones.
 ///
 /// `-Dsim.seed=7` runs one history, and `-Dsim.seeds=5000` those of the first 5000 seeds.
+@Tag("full")
 class ClusterSimulationTest {
     private static final String ONLY = "sim.seed";
     private static final int FIRST_SEEDS = 40;

@@ -1,15 +1,11 @@
 package io.highwater.build.summary;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -20,7 +16,6 @@ import org.xml.sax.SAXException;
 
 /// Reads the XML reports of Surefire and Failsafe.
 final class Reports {
-    private static final Set<String> WITHOUT_MODULES = Set.of(".git", "data", "src");
     private static final List<String> FOLDERS = List.of("surefire-reports", "failsafe-reports");
 
     /// A test says what it needs, and may add details after a colon. JUnit puts its own words in front.
@@ -31,31 +26,22 @@ final class Reports {
     /// @param since older reports are left over from another build
     static List<TestCase> read(Path checkout, Instant since) throws IOException {
         var tests = new ArrayList<TestCase>();
-        Files.walkFileTree(checkout.toRealPath(), new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                if (folder.endsWith("target")) {
-                    for (String reports : FOLDERS) {
-                        tests.addAll(inFolder(folder.resolve(reports), since));
-                    }
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-                boolean isModule = Files.exists(folder.resolve("pom.xml"));
-                return !isModule && WITHOUT_MODULES.contains(String.valueOf(folder.getFileName()))
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
+        for (Path module : Modules.in(checkout)) {
+            for (String reports : FOLDERS) {
+                tests.addAll(inFolder(module, reports, since));
             }
-        });
+        }
         return tests;
     }
 
-    private static List<TestCase> inFolder(Path folder, Instant since) throws IOException {
+    private static List<TestCase> inFolder(Path module, String name, Instant since) throws IOException {
+        Path folder = module.resolve("target").resolve(name);
         var tests = new ArrayList<TestCase>();
         if (Files.isDirectory(folder)) {
             try (var reports = Files.newDirectoryStream(folder, "TEST-*.xml")) {
                 for (Path report : reports) {
                     if (!Files.getLastModifiedTime(report).toInstant().isBefore(since)) {
-                        tests.addAll(inReport(report));
+                        tests.addAll(inReport(module, report));
                     }
                 }
             }
@@ -63,28 +49,29 @@ final class Reports {
         return tests;
     }
 
-    private static List<TestCase> inReport(Path report) throws IOException {
+    private static List<TestCase> inReport(Path module, Path report) throws IOException {
         try {
             NodeList tests = DocumentBuilderFactory.newDefaultInstance()
                     .newDocumentBuilder()
                     .parse(report.toFile())
                     .getElementsByTagName("testcase");
             return IntStream.range(0, tests.getLength())
-                    .mapToObj(index -> testCase((Element) tests.item(index)))
+                    .mapToObj(index -> testCase(module, (Element) tests.item(index)))
                     .toList();
         } catch (ParserConfigurationException | SAXException e) {
             throw new IOException("cannot read " + report, e);
         }
     }
 
-    private static TestCase testCase(Element test) {
+    private static TestCase testCase(Path module, Element test) {
         String className = test.getAttribute("classname").replaceFirst(".*\\.", "");
+        String method = test.getAttribute("name").replaceFirst("(?s)\\W.*", "");
         if (test.getElementsByTagName("skipped").item(0) instanceof Element skipped) {
-            return new TestCase(className, TestCase.Result.SKIPPED, reason(skipped));
+            return new TestCase(module, className, method, TestCase.Result.SKIPPED, reason(skipped));
         }
         boolean failed = test.getElementsByTagName("failure").getLength() > 0
                 || test.getElementsByTagName("error").getLength() > 0;
-        return new TestCase(className, failed ? TestCase.Result.FAILED : TestCase.Result.PASSED, "");
+        return new TestCase(module, className, method, failed ? TestCase.Result.FAILED : TestCase.Result.PASSED, "");
     }
 
     private static String reason(Element skipped) {

@@ -10,13 +10,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Counts the tests of a build, with one line for each reason to skip some.
+/// Counts the tests of a build, with one line for each reason to skip some, and names what is left to the full tier.
 public final class Summary {
     private Summary() {}
 
     /// @param arguments the checkout, and when the build began (ISO 8601)
     public static void main(String[] arguments) throws IOException {
-        String summary = of(Reports.read(Path.of(arguments[0]), Instant.parse(arguments[1])));
+        Path checkout = Path.of(arguments[0]).toRealPath();
+        List<TestCase> tests = Reports.read(checkout, Instant.parse(arguments[1]));
+        String summary = of(tests) + FullTier.left(checkout, tests);
         // Printed when Maven ends, below its list of modules, which fills a screen. By then this thread's
         // group is gone.
         ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();

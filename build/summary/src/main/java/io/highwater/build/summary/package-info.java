@@ -1,4 +1,4 @@
-/// The last lines of a build: which tests were skipped, and what they need.
+/// The last lines of a build: which tests did not run, and why.
 @NullMarked
 package io.highwater.build.summary;
 

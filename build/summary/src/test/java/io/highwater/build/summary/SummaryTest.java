@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,12 @@ class SummaryTest {
 
     @TempDir
     private Path checkout;
+
+    @BeforeEach
+    void makeModules() throws IOException {
+        write("a/pom.xml", "");
+        write("libs/b/pom.xml", "");
+    }
 
     @Test
     void skippedTestsOfThisBuildAreListedByWhatTheyNeed() throws IOException {
@@ -39,10 +46,38 @@ class SummaryTest {
                         "    1 skipped, not on Mondays: CartTest");
     }
 
+    @Test
+    void testsOfTheFullTierAreNamedUnlessTheyRan() throws IOException {
+        String whole = "@Tag(\"full\")\nclass Any {}";
+        String part = "class Any {\n    @Tag(\"full\")\n    @Test\n    void slow(int seed) {}\n}";
+        write("a/src/test/java/shop/ChaosIT.java", whole);
+        write("a/src/test/java/shop/CartIT.java", part);
+        write("a/src/test/java/shop/StockIT.java", part);
+        write("a/src/test/java/shop/Shop.java", "class Shop {}");
+        write("libs/b/src/test/java/shop/ChaosIT.java", whole);
+        report("a/target/failsafe-reports/TEST-1.xml", BEGIN, """
+            <testcase classname="shop.ChaosIT" name="kills"/>
+            <testcase classname="shop.CartIT" name="quick"/>
+            <testcase classname="shop.StockIT" name="slow(int)[1]"/>\
+            """);
+
+        assertThat(FullTier.left(checkout, Reports.read(checkout, BEGIN)).lines())
+                .containsExactly(
+                        "Left to the full tier (mvn verify -Pfull):", "  a: CartIT (in part)", "  libs/b: ChaosIT");
+    }
+
+    @Test
+    void withNothingLeftTheFullTierIsNotMentioned() throws IOException {
+        assertThat(FullTier.left(checkout, Reports.read(checkout, BEGIN))).isEmpty();
+    }
+
     private void report(String name, Instant written, String tests) throws IOException {
+        Files.setLastModifiedTime(write(name, "<testsuite>" + tests + "</testsuite>"), FileTime.from(written));
+    }
+
+    private Path write(String name, String text) throws IOException {
         Path file = checkout.resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "<testsuite>" + tests + "</testsuite>");
-        Files.setLastModifiedTime(file, FileTime.from(written));
+        return Files.writeString(file, text);
     }
 }

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -38,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The service between a real broker and a real relay, which knows of it by two settings.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@Tag("full")
 class LoyaltyIT {
     static {
         TestDatabase.useForServices();

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -25,6 +26,7 @@ import org.springframework.web.client.RestClient;
 
 /// Three releases of the application, one after the other on one database, with a real broker and the real relay.
 @HighwaterTest(topics = {Messages.COMMANDS, Messages.REPLIES})
+@Tag("full")
 class ChangingTheDefinitionIT {
     @AutoClose
     private static final TestServer POSTGRES = Postgres.start(Map.of("wal_level", "logical", "fsync", "off"));

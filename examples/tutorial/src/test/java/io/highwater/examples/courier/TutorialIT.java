@@ -32,6 +32,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -46,6 +47,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @HighwaterTest(
         relay = true,
         topics = {ORDERS_EVENTS, INVENTORY_EVENTS, SAGA_REPLIES})
+@Tag("full")
 class TutorialIT {
     static {
         TestDatabase.useForServices();

@@ -48,6 +48,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 /// Listeners with many records before them, and handlers that fail or take long.
 @SpringBootTest(classes = TestApplication.class)
 @Import(ListeningIT.Handlers.class) // One application for all.
+@Tag("full")
 class BatchesIT {
     static {
         TestDatabase.useForServices();

@@ -36,6 +36,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -53,6 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// what happens and in which order; the result must be the same for any timing.
 @SpringBootTest(classes = TestApplication.class)
 @Import(ListeningIT.Handlers.class) // One application for all.
+@Tag("full")
 class ListenerFaultsIT {
     static {
         TestDatabase.useForServices();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ class SagaSimulationTest {
     }
 
     @Test
+    @Tag("full")
     void everyScheduleWithFewFaultsEndsCleanOrWithAnOperator() {
         var all = new Chooser.Exhaustive();
         do {

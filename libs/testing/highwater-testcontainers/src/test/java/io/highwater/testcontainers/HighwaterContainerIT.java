@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.testcontainers.containers.ContainerLaunchException;
@@ -31,6 +32,7 @@ import org.testcontainers.utility.MountableFile;
 
 /// The broker's image in containers.
 @NeedsEngine
+@Tag("full")
 class HighwaterContainerIT {
     private static final Network NETWORK = Network.newNetwork();
 

@@ -23,12 +23,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Three packaged brokers lose nodes, and no record is lost. [FailOver] does the same more often and at full speed.
+@Tag("full")
 class FailOverIT {
     private static final int REQUEST_TIMEOUT_MS = 1_000;
     private static final int PATIENCE_MS = 120_000;

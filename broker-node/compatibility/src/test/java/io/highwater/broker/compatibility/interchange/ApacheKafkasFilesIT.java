@@ -31,10 +31,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A partition's directory moves from an Apache Kafka node to our broker: segments, indexes, producers, epochs.
+@Tag("full")
 class ApacheKafkasFilesIT {
     @TempDir
     Path directory;

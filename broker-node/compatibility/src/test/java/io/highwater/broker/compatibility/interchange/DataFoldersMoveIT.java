@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster is stopped with one program and started with the other, on the same data folders and settings files.
+@Tag("full")
 class DataFoldersMoveIT {
     private static final int NODES = 3;
 

@@ -27,10 +27,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's dump-log reads every file of our partitions and finds nothing wrong in any of them.
+@Tag("full")
 class OurFilesIT {
     private static final String DUMP = "org.apache.kafka.tools.DumpLogSegments";
     private static final Random RANDOM = new Random(20_261_124);

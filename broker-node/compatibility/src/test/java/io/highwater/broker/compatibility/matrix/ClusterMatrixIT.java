@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What only a cluster can be asked: every case of the tables in `src/test/resources/matrix/cluster` ends on three of
 /// our nodes as it ended on three Apache Kafka nodes, while some of them leave and return.
+@Tag("full")
 class ClusterMatrixIT {
     private static final int NODES = 3;
 

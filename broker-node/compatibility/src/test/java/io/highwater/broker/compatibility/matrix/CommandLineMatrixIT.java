@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every case of the tables in `src/test/resources/matrix` ends on our broker as it ended on an Apache Kafka node.
+@Tag("full")
 class CommandLineMatrixIT {
     /// What both sides are started with, beyond their defaults for a single node.
     private static final Map<String, String> SETTINGS =

@@ -39,10 +39,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes with one listener, SASL over TLS. Each logs in to the others by another mechanism, again and again.
+@Tag("full")
 class SecuredClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String STORE = "listener.name.secure.ssl.keystore.location";

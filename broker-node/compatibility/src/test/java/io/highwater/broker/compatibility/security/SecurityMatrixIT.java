@@ -2,6 +2,7 @@ package io.highwater.broker.compatibility.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.compatibility.Command;
@@ -11,6 +12,7 @@ import io.highwater.broker.compatibility.matrix.RawRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,11 +41,13 @@ import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Logins, rights and their administration end as on Apache Kafka, with the same errors.
+@Tag("full")
 class SecurityMatrixIT {
     @TempDir
     static Path directory;
@@ -242,7 +246,9 @@ class SecurityMatrixIT {
         });
         raw("a request after the session", connection -> {
             SecuredNode.logIn(connection, "PLAIN", "\0alice\0alice-secret");
-            Thread.sleep(700);
+            // The session lasts 500 ms, and requests do not prolong it.
+            long overNs = System.nanoTime() + Duration.ofMillis(700).toNanos();
+            await().until(() -> System.nanoTime() - overNs > 0 || catchThrowable(() -> listGroups(connection)) != null);
             return listGroups(connection);
         });
         for (String user : List.of("alice", "admin")) {

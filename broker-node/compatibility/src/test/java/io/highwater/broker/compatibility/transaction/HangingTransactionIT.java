@@ -18,10 +18,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Without verification, a late batch opens a transaction that no coordinator knows. `kafka-transactions.sh` ends it.
+@Tag("full")
 class HangingTransactionIT {
     private BrokerProcess broker;
 

@@ -31,11 +31,13 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Five client libraries go through the same cases on three nodes. Each must report what it reported on Apache Kafka,
 /// and leave the same records and offsets.
+@Tag("full")
 class TransactionClientsIT {
     private static final Path WORK = Path.of(System.getProperty("work.directory"));
 

@@ -7,10 +7,12 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Right and wrong requests of both protocols, in random order, are answered as Apache Kafka answers them.
+@Tag("full")
 class TransactionRequestsIT {
     private static final int WALKS = Integer.getInteger("transactions.walks", 60);
     private static final int STEPS = 20;

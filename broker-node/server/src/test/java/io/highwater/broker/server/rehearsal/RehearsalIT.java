@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.server.cli.CommandLine;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Builds of images and the `highwater` script rely on it.
+@Tag("full")
 class RehearsalIT {
     @Test
     void theWholePlayGoesWell() throws InterruptedException {

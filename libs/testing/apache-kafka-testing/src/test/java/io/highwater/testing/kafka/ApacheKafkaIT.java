@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The nodes are real ones. Clusters of three are what the matrix of the compatibility tests runs on.
+@Tag("full")
 class ApacheKafkaIT {
     private static final String JAAS =
             "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\" password=\"secret\";";

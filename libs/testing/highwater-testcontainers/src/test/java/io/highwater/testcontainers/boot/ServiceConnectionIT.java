@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.testcontainers.HighwaterContainer;
 import io.highwater.testcontainers.NeedsEngine;
 import io.highwater.testcontainers.PackagedBroker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -20,6 +21,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 // they would wait half a minute for a broker that is gone.
 @DirtiesContext
 @SpringBootTest(classes = EchoApplication.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
+@Tag("full")
 class ServiceConnectionIT {
     @Container
     @ServiceConnection

@@ -1,0 +1,18 @@
+package io.highwater.broker.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Some histories of each workload, for every build. [ClusterSimulationTest] has many others.
+class FewHistoriesTest {
+    @ParameterizedTest
+    @ValueSource(longs = {40, 41, 42, 43, 44, 45})
+    void nothingThatClientsWereToldTurnsOutWrong(long seed) {
+        Simulation.Outcome outcome = Simulation.run(seed, false);
+
+        assertThat(outcome.violation()).as(() -> Report.of(outcome)).isNull();
+        assertThat(outcome.records()).as("records that were written and read").isPositive();
+    }
+}
