@@ -42,16 +42,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The disk of node 3 hangs, while the node lives and counts as in sync. Node 1 leads all partitions at first.
+/// The disk of node 3 hangs, while the node lives and counts as in sync. It leads no partition.
 @Timeout(60)
 @Tag("full")
 class SlowFollowerIT {
+    private static final String CACHED = "cached";
     private static final String DELETED = "deleted";
     private static final String ELSEWHERE = "elsewhere";
     private static final String MOVED = "moved";
     private static final String SHORTENED = "shortened";
     private static final String RECODED = "recoded";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /// One partition for each shard and each of two leaders.
+    private static final Map<Integer, List<Integer>> CACHED_REPLICAS =
+            Map.of(0, List.of(1, 3), 1, List.of(1, 3), 2, List.of(2, 3), 3, List.of(2, 3));
 
     /// The leader has memory for two such requests.
     private static final int RECORD_BYTES = 400_000;
@@ -100,6 +105,7 @@ class SlowFollowerIT {
                             new NewTopic(RECODED, everywhere).configs(Map.of("compression.type", "lz4")),
                             new NewTopic(DELETED, everywhere),
                             new NewTopic(MOVED, everywhere),
+                            new NewTopic(CACHED, CACHED_REPLICAS).configs(Map.of("flush.mode", "page-cache")),
                             new NewTopic(SHORTENED, Map.of(0, List.of(1, 2))),
                             new NewTopic(ELSEWHERE, Map.of(0, List.of(1, 2)))))
                     .all()
@@ -175,7 +181,7 @@ class SlowFollowerIT {
     }
 
     @Test
-    void aNewLeaderHearsOnlyOfWhatIsOnItsDisk() throws Exception {
+    void aNewLeaderHearsOnlyOfWhatIsOnItsDiskAndOtherPartitionsGoOn() throws Exception {
         var producer = producer(Map.of());
         var partition = new TopicPartition(MOVED, 0);
         assertThat(send(producer, MOVED)).succeedsWithin(PATIENCE);
@@ -192,6 +198,11 @@ class SlowFollowerIT {
         }
 
         await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
+        var other = producer(Map.of());
+        for (int number : CACHED_REPLICAS.keySet()) {
+            assertThat(other.send(new ProducerRecord<>(CACHED, number, null, new byte[1])))
+                    .succeedsWithin(PATIENCE);
+        }
         DISK.heal();
         assertThat(answer).succeedsWithin(PATIENCE);
     }

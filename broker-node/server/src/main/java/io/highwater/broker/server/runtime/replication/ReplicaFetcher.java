@@ -126,6 +126,11 @@ final class ReplicaFetcher {
         return state != State.BUSY;
     }
 
+    /// Whether its next request waits for a flush.
+    boolean waitsForDisk() {
+        return unsafeLogs > 0;
+    }
+
     void add(Partition partition) {
         var entry = new Entry(partition);
         entries.put(entry.key, entry);
@@ -160,7 +165,7 @@ final class ReplicaFetcher {
     // --- asking
 
     private void send() {
-        changed.removeIf(entry -> entry.partition.following().isEmpty() && entries.remove(entry.key) == entry);
+        changed.removeIf(entry -> roleOf(entry).isEmpty() && entries.remove(entry.key) == entry);
         if (entries.isEmpty()) {
             state = State.READY;
             owner.ended(this);
@@ -171,6 +176,7 @@ final class ReplicaFetcher {
             leader = owner.address(leaderId);
             changed.addAll(entries.values());
         }
+        watchUnsafeLogs();
         if (waitsForDisk()) {
             return;
         }
@@ -201,15 +207,19 @@ final class ReplicaFetcher {
 
     /// A request tells the leader that all records before its offsets are safe here. Not only those of the last answer
     /// may be unsafe: a partition also brings records from another fetcher or an earlier role.
-    private boolean waitsForDisk() {
+    private void watchUnsafeLogs() {
         for (Entry entry : changed) {
-            Optional<Following> following = entry.partition.following();
+            Optional<Following> following = roleOf(entry);
             if (following.isPresent() && !following.get().isSafe()) {
                 unsafeLogs++;
                 following.get().whenSafe(this::logIsSafe);
             }
         }
-        return unsafeLogs > 0;
+    }
+
+    /// Empty also when the partition has just got another leader, and is about to be dropped.
+    private Optional<Following> roleOf(Entry entry) {
+        return entry.partition.following().filter(following -> following.leaderId() == leaderId);
     }
 
     private void logIsSafe() {
@@ -234,7 +244,7 @@ final class ReplicaFetcher {
         }
         forgotten.clear();
         for (Entry entry : changed) {
-            Optional<Following> following = entry.partition.following();
+            Optional<Following> following = roleOf(entry);
             if (following.isPresent()) {
                 entry.asked = following.get().next();
                 entry.logStartOffset = entry.partition.logStartOffset();

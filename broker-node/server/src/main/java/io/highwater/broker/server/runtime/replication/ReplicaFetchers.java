@@ -83,12 +83,15 @@ public final class ReplicaFetchers {
         return fetcher;
     }
 
-    /// An answer has come. The oldest fetcher of a leader takes over what the others fetch from it.
+    /// An answer has come. The oldest fetcher of a leader takes over what the others fetch from it, but not their
+    /// wait for a disk.
     void answered(ReplicaFetcher fetcher) {
         List<ReplicaFetcher> ofLeader = byShard.get(fetcher.shard().id()).getOrDefault(fetcher.leaderId(), List.of());
         if (ofLeader.size() > 1 && ofLeader.getFirst() == fetcher) {
             List<ReplicaFetcher> others = List.copyOf(ofLeader.subList(1, ofLeader.size()));
-            others.forEach(other -> other.handOver().forEach(fetcher::add));
+            others.stream()
+                    .filter(other -> !other.waitsForDisk())
+                    .forEach(other -> other.handOver().forEach(fetcher::add));
         }
     }
 
