@@ -19,7 +19,8 @@ public final class Signals {
     /// @param name without its `SIG`: `STOP`
     public static void send(String name, ProcessHandle handle) {
         try {
-            new ProcessBuilder("kill", "-" + name, String.valueOf(handle.pid()))
+            // The shell's own kill: a minimal system has no program of that name.
+            new ProcessBuilder("sh", "-c", "kill -s \"$1\" \"$2\"", "sh", name, String.valueOf(handle.pid()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
