@@ -93,10 +93,11 @@
     <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
     <!-- Tests that hang fail their module after this time. 0 is no limit. -->
     <test.module.seconds>1800</test.module.seconds>
-    <!-- Tests with the tag full run only in the full tier, or by name. -->
-    <excludedGroups>full</excludedGroups>
-    <surefire.excludedGroups>${excludedGroups}</surefire.excludedGroups>
-    <failsafe.excludedGroups>${excludedGroups}</failsafe.excludedGroups>
+    <!-- Tests with the tag full run only in the full tier, or by name. Not Surefire's property excludedGroups,
+         which it would take in place of an empty value. -->
+    <excluded.tags>full</excluded.tags>
+    <surefire.excluded.tags>${excluded.tags}</surefire.excluded.tags>
+    <failsafe.excluded.tags>${excluded.tags}</failsafe.excluded.tags>
     <test.names.phase>generate-test-sources</test.names.phase>
 
     <!-- For programs and tests alike. -->
@@ -642,7 +643,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <excludedGroups>${surefire.excludedGroups}</excludedGroups>
+          <excludedGroups>${surefire.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
@@ -656,7 +657,7 @@
           <!-- Not the packaged jar, because Spring Boot's jar cannot be used as a class path. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <skipTests>${skipTests}</skipTests>
-          <excludedGroups>${failsafe.excludedGroups}</excludedGroups>
+          <excludedGroups>${failsafe.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
@@ -727,7 +728,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <excludedGroups/>
+        <excluded.tags/>
       </properties>
     </profile>
     <!-- A test that is named runs whatever its tier, and a name that selects none fails the build. -->
@@ -743,7 +744,7 @@
         </file>
       </activation>
       <properties>
-        <surefire.excludedGroups/>
+        <surefire.excluded.tags/>
       </properties>
       <build>
         <plugins>
@@ -780,7 +781,7 @@
         </file>
       </activation>
       <properties>
-        <failsafe.excludedGroups/>
+        <failsafe.excluded.tags/>
       </properties>
       <build>
         <plugins>
@@ -809,7 +810,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <excludedGroups/>
+        <excluded.tags/>
         <test.module.seconds>0</test.module.seconds>
       </properties>
       <build>

@@ -226,6 +226,7 @@
           <!-- The platform has Connect until ConsoleIT secures it, and nothing is killed before. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
+            <excluded.tags>${failsafe.excluded.tags}</excluded.tags>
             <runner.jar>${project.basedir}/../runner/target/runner.jar</runner.jar>
             <repository.root>${project.basedir}/..</repository.root>
             <platform.data>${platform.data}</platform.data>
@@ -243,7 +244,7 @@
     <profile>
       <id>archives</id>
       <properties>
-        <excludedGroups/>
+        <excluded.tags/>
       </properties>
       <dependencies>
         <!-- It builds the archives. -->
@@ -279,7 +280,7 @@
     <profile>
       <id>on-apache-kafka</id>
       <properties>
-        <excludedGroups/>
+        <excluded.tags/>
         <system.cluster>apache-kafka</system.cluster>
         <platform.data>${project.build.directory}/platform-on-apache-kafka-${apache.kafka.nodes}</platform.data>
       </properties>

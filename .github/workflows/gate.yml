@@ -27,7 +27,7 @@ jobs:
       - name: Install git
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git procps
+          apt-get install -y -qq --no-install-recommends ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -40,7 +40,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
+          key: maven-${{ hashFiles('pom.xml') }}
           restore-keys: maven-
       - run: .ci/run
       - name: Keep the reports and logs

@@ -169,7 +169,7 @@
     <profile>
       <id>record-kafka</id>
       <properties>
-        <excludedGroups/>
+        <excluded.tags/>
       </properties>
       <build>
         <plugins>

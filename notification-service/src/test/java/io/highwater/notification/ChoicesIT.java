@@ -19,12 +19,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What users can choose beside channels, over REST and with real deliveries.
+@Tag("full")
 class ChoicesIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_553_000_000L);
     private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -184,7 +183,6 @@ class InsightsIT {
 
     @Test
     @Order(4)
-    @Tag("full")
     void numbersAreWholeWhileAnEmptyInstanceJoinsBothRebuildAndOneLeaves() throws Exception {
         JsonNode before = instance.get("");
         try (Instance first = instance) {
@@ -204,7 +202,6 @@ class InsightsIT {
 
     @Test
     @Order(5)
-    @Tag("full")
     void morePartitionsBeginANewGeneration() throws Exception {
         JsonNode before = instance.get("");
         admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3))).all().get();
@@ -215,7 +212,6 @@ class InsightsIT {
 
     @Test
     @Order(6)
-    @Tag("full")
     void aRebuildFromAShortenedLogMustBeForcedAndSaysSo() throws Exception {
         admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(2)))
                 .all()
@@ -229,7 +225,6 @@ class InsightsIT {
 
     @Test
     @Order(7)
-    @Tag("full")
     void aDeletedTopicLowersNoNumberUntilARebuildIsForced() throws Exception {
         int placed = instance.get("").at("/totals/placed").asInt();
 

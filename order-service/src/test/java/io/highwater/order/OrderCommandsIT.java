@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -34,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The saga's commands, over a broker. Events are what lies in the outbox.
 @SpringBootTest
+@Tag("full")
 class OrderCommandsIT {
     static {
         TestDatabase.useForServices();

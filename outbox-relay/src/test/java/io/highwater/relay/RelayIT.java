@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -144,6 +145,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aRelayThatIsStoppedInTheMiddleSendsNothingTwice() throws SQLException, InterruptedException {
         startRelay();
         awaitStreaming();
@@ -167,6 +169,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aDatabaseThatRestartsIsFoundAgain() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -213,6 +216,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aQuarantinedRowWaitsUntilItIsRedrivenOrDiscarded() throws Exception {
         startRelay();
         awaitStreaming();
@@ -285,6 +289,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aLostSlotThatCannotBeDroppedIsNamedAndHealedOnceItCan() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -306,6 +311,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void anIdleSourceLetsTheLogGo() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -318,6 +324,7 @@ class RelayIT {
 
     /// Each time costs a wait for the disk.
     @Test
+    @Tag("full")
     void thePositionIsWrittenTwiceASecondAtMost() throws SQLException, IOException {
         startRelay();
         awaitStreaming();
@@ -345,6 +352,7 @@ class RelayIT {
 
     /// PostgreSQL copies such slots to its standby servers.
     @Test
+    @Tag("full")
     void theSlotOutlivesAFailOverAlsoIfItWasMadeWithoutThat() throws SQLException {
         var survivors = "SELECT count(*) FROM pg_replication_slots WHERE slot_name = 'outbox_orders' AND failover";
         startRelay();
@@ -362,6 +370,7 @@ class RelayIT {
 
     /// A new connection for each question would cost both sides more than all rows of a quiet day.
     @Test
+    @Tag("full")
     void anIdleSourceOpensNoConnections() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -377,6 +386,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aPausedSourceKeepsItsRowsForLater() throws SQLException {
         startRelay();
         awaitStreaming();
@@ -404,6 +414,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aResnapshotSendsTheKeptRowsOnceMore() throws SQLException {
         startRelay();
         awaitStreaming();

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,6 +35,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("full")
     void statusSaysThatAllIsHealthy() {
         Platform.Result status = platform.runner(Duration.ofMinutes(1), "status");
 
@@ -44,6 +46,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("full")
     void everyProcessListensOnTheLoopbackAddressOnly() {
         var ports = platform.directory().ports();
 

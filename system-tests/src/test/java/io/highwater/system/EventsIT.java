@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Every event of the services is as `docs/asyncapi.yaml` describes it. Orders of all kinds cause them, also one that
 /// comes back and one that is cancelled.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class EventsIT {
     private final Platform platform = Platform.running();
     private final Shop shop = Shop.of(platform);
@@ -30,7 +31,6 @@ class EventsIT {
     }
 
     @Test
-    @Tag("full")
     void everythingThatIsSentIsSentAsItIsDescribed() throws Exception {
         var shipped = shop.place("alice", "book", 1);
         var outOfStock = shop.place("bob", "unicorn", 1);

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// The worker of `up --connect` runs its source and its sink. [ConnectTrials] does the same under kills.
 @DisabledIfSystemProperty(named = "platform.connect", matches = "false", disabledReason = "needs Kafka Connect")
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class KafkaConnectIT {
     private final Platform platform = Platform.running();
 

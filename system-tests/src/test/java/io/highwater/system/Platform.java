@@ -35,8 +35,12 @@ final class Platform implements AutoCloseable {
     /// For repeated runs: the platform stays up after the tests, and the next run finds it.
     private static final boolean STAYS = Boolean.getBoolean("platform.stays");
 
+    /// Only tests of the full tier use Kafka Connect, or start a process again from a class archive.
+    private static final boolean FOR_FULL_TIER = !"full".equals(System.getProperty("excluded.tags"));
+
     /// `-Dplatform.connect=false` leaves Kafka Connect out, for measurements.
-    private static final boolean WITH_CONNECT = !"false".equals(System.getProperty("platform.connect"));
+    private static final boolean WITH_CONNECT =
+            FOR_FULL_TIER && !"false".equals(System.getProperty("platform.connect"));
 
     /// A region where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String REGION = "-Duser.language=ar -Duser.country=EG";
@@ -172,7 +176,10 @@ final class Platform implements AutoCloseable {
     private static Platform start(Path data, int portOffset, Cluster cluster, boolean withConnect) {
         System.out.println("The platform runs on: " + cluster.name());
         var platform = new Platform(data, portOffset, cluster);
-        platform.up("--secure=" + Boolean.getBoolean("platform.secure"), "--connect=" + withConnect);
+        platform.up(
+                "--secure=" + Boolean.getBoolean("platform.secure"),
+                "--connect=" + withConnect,
+                "--no-class-archives=" + !FOR_FULL_TIER);
         return platform;
     }
 

@@ -9,12 +9,14 @@ import io.highwater.testing.TestDatabase;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @SpringBootTest(properties = "highwater.bootstrap-servers=localhost:1")
+@Tag("full")
 class OldOrdersIT {
     static {
         TestDatabase.useForServices();

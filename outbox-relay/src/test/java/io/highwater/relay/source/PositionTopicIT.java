@@ -16,9 +16,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which position a start finds, when they are spread over partitions.
+@Tag("full")
 class PositionTopicIT {
     private static final Source SOURCE = new Source("spread", "db", 1, "d", "u", "p", Map.of(), "s", "pub", "x.y");
 

@@ -11,9 +11,11 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class PostgresServerIT {
     private static final Path SETTINGS =
             Path.of("").toAbsolutePath().resolveSibling("infrastructure/postgres/postgresql.conf");

@@ -31,10 +31,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compaction of a running broker as its clients see it.
+@Tag("full")
 class CompactionIT {
     private static final int KEYS = 50;
     private static final String FILLER = "filler";

@@ -21,12 +21,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Followers that ask for one byte at a time, and consumers that ask for very little or wait for much.
 @Timeout(90)
+@Tag("full")
 class FetchSizesIT {
     private static final int PARTITIONS = 12;
 

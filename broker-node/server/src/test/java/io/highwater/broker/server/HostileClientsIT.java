@@ -36,12 +36,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Bytes that no good client sends. The broker answers with an error or closes the connection, and goes on serving.
+@Tag("full")
 class HostileClientsIT {
     private static final short PRODUCE_VERSION = 9;
     private static final int CLOSED = -1;

@@ -30,10 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Partitions move between the nodes of a cluster, and leaderships too, as administrators ask.
+@Tag("full")
 class ReassignmentIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int RECORDS = 500;

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Many clients that begin a large request and do not end it.
+@Tag("full")
 class RequestMemoryIT {
     private static final int LIMIT = 2 << 20;
     private static final int CLIENTS = 30;

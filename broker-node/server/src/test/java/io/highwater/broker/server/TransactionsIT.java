@@ -25,10 +25,12 @@ import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Transactions together with the rest of a node: restarts, codecs, deleted topics, limits.
+@Tag("full")
 class TransactionsIT {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
 

@@ -12,6 +12,7 @@ import org.apache.maven.surefire.api.testset.ResolvedTest;
 import org.apache.maven.surefire.api.testset.TestListResolver;
 
 /// The tests of a build before they are compiled. Names are matched by Surefire's own rules.
+@SuppressWarnings("deprecation") // ResolvedTest is what TestListResolver returns
 final class TestSources {
     /// `-Dtest=None` leaves the unit tests out of a run of integration tests.
     private static final String NO_TEST = "None";

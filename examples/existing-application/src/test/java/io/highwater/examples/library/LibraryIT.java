@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
         topics = {"loans", "notices"},
         relay = true)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class LibraryIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Requests that cannot be meant: each is answered with a problem that names the field.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
+@Tag("full")
 class StockProblemsIT {
     static {
         TestDatabase.useForServices();

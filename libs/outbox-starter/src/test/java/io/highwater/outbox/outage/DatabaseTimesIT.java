@@ -10,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -24,6 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
             "spring.datasource.hikari.data-source-properties.socketTimeout=1",
             "spring.flyway.locations=classpath:db/outbox,classpath:db/slow",
         })
+@Tag("full")
 class DatabaseTimesIT {
     static {
         TestDatabase.useForServices();

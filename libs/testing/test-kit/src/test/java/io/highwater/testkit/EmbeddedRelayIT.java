@@ -8,10 +8,12 @@ import io.highwater.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @HighwaterTest(topics = "loans")
+@Tag("full")
 class EmbeddedRelayIT {
     private static final String URL = TestDatabase.jdbcUrl("postgres");
 

@@ -24,12 +24,14 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("full")
 class FcmProviderIT {
     private static final OutboundMessage MESSAGE =
             new OutboundMessage(UUID.randomUUID(), "device-of-alice", "subject", "body", 1, Instant.now());

@@ -3,6 +3,7 @@ package io.highwater.payment.credit.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -15,6 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Requests that cannot be meant: each is answered with a problem that names the field.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
+@Tag("full")
 class CreditProblemsIT {
     static {
         TestDatabase.useForServices();

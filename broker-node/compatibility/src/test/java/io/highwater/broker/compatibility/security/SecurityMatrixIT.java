@@ -246,9 +246,7 @@ class SecurityMatrixIT {
         });
         raw("a request after the session", connection -> {
             SecuredNode.logIn(connection, "PLAIN", "\0alice\0alice-secret");
-            // The session lasts 500 ms, and requests do not prolong it.
-            long overNs = System.nanoTime() + Duration.ofMillis(700).toNanos();
-            await().until(() -> System.nanoTime() - overNs > 0 || catchThrowable(() -> listGroups(connection)) != null);
+            outliveASession();
             return listGroups(connection);
         });
         for (String user : List.of("alice", "admin")) {
@@ -258,6 +256,15 @@ class SecurityMatrixIT {
             });
         }
         transcript.isThatOfApacheKafka("sessions");
+    }
+
+    /// Until a session that begins now has ended, or must have: it lasts 500 ms, and requests do not prolong it.
+    private void outliveASession() throws Exception {
+        try (var other = new RawConnection(node.open())) {
+            SecuredNode.logIn(other, "PLAIN", "\0alice\0alice-secret");
+            long overNs = System.nanoTime() + Duration.ofMillis(700).toNanos();
+            await().until(() -> System.nanoTime() - overNs > 0 || catchThrowable(() -> listGroups(other)) != null);
+        }
     }
 
     private interface Conversation {

@@ -40,10 +40,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Requests to another node, sent to a broker with its usual listener.
+@Tag("full")
 class PeerConnectionsIT {
     private static final int PATIENCE_MS = 20_000;
 

@@ -22,8 +22,10 @@ import org.jose4j.jwk.EcJwkGenerator;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.keys.EllipticCurves;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SigningKeysIT {
     private final CountDownLatch answers = new CountDownLatch(1);
     private final AtomicInteger readings = new AtomicInteger();
