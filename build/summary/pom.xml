@@ -166,6 +166,21 @@
 
   <build>
     <plugins>
+      <!-- As for the modules outside build/: the whole build waits for this one. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerId>java</compilerId>
+        </configuration>
+        <dependencies>
+          <dependency>
+            <groupId>io.highwater</groupId>
+            <artifactId>warm-compiler</artifactId>
+            <version>${project.version}</version>
+          </dependency>
+        </dependencies>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

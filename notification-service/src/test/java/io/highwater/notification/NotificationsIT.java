@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -305,6 +306,7 @@ class NotificationsIT {
     }
 
     @Test
+    @Tag("full")
     void aMailWhoseAnswerWasLostIsSentAgainAndSaysSo() {
         prefers("{\"EMAIL\": {\"enabled\": true, \"address\": \"%s@example.org\"}}".formatted(user));
         fault(
@@ -321,6 +323,7 @@ class NotificationsIT {
     }
 
     @Test
+    @Tag("full")
     void aProviderThatHangsHasAnUnknownOutcomeAndTheMessageArrivesLater() {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"delayMs\": 60000}".formatted(number));
@@ -345,6 +348,7 @@ class NotificationsIT {
     }
 
     @Test
+    @Tag("full")
     void aUsersRetriesAlsoLeaveInOrder() {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"failFirstAttempts\": 2}".formatted(number));
@@ -398,6 +402,7 @@ class NotificationsIT {
     }
 
     @Test
+    @Tag("full")
     void preferencesAreKeptThoughRedisIsDown() {
         prefersSms();
         assertThat(chosenChannels()).containsExactly("SMS");

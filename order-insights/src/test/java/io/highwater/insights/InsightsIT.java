@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -61,6 +62,7 @@ class InsightsIT {
     private Admin admin;
     private KafkaProducer<String, String> producer;
     private Instance instance;
+    private boolean hasBegun;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
@@ -97,6 +99,7 @@ class InsightsIT {
     @Test
     @Order(1)
     void eachEventCountsOnceInItsMinuteWhicheverHalfComesFirst() throws Exception {
+        hasBegun = true;
         for (int repeat = 0; repeat < 2; repeat++) {
             send(placed(1, "alice", "book", 2, minute));
             send(new OrderConfirmed(id(1), "alice", 200, minute));
@@ -183,7 +186,9 @@ class InsightsIT {
 
     @Test
     @Order(4)
+    @Tag("full")
     void numbersAreWholeWhileAnEmptyInstanceJoinsBothRebuildAndOneLeaves() throws Exception {
+        takeTheFirstSteps();
         JsonNode before = instance.get("");
         try (Instance first = instance) {
             instance = Instance.start(broker.bootstrapServers(), directory.resolve("second"));
@@ -202,6 +207,7 @@ class InsightsIT {
 
     @Test
     @Order(5)
+    @Tag("full")
     void morePartitionsBeginANewGeneration() throws Exception {
         JsonNode before = instance.get("");
         admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3))).all().get();
@@ -212,6 +218,7 @@ class InsightsIT {
 
     @Test
     @Order(6)
+    @Tag("full")
     void aRebuildFromAShortenedLogMustBeForcedAndSaysSo() throws Exception {
         admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(2)))
                 .all()
@@ -225,6 +232,7 @@ class InsightsIT {
 
     @Test
     @Order(7)
+    @Tag("full")
     void aDeletedTopicLowersNoNumberUntilARebuildIsForced() throws Exception {
         int placed = instance.get("").at("/totals/placed").asInt();
 
@@ -246,6 +254,16 @@ class InsightsIT {
             assertThat(all.at("/totals/placed").asInt(0)).isOne();
             assertThat(all.path("warnings")).isEmpty();
         });
+    }
+
+    /// A run of only the tagged steps needs their events too.
+    @SuppressWarnings("JUnitMethodInvoked") // each step must have ended before the next one sends
+    private void takeTheFirstSteps() throws Exception {
+        if (!hasBegun) {
+            eachEventCountsOnceInItsMinuteWhicheverHalfComesFirst();
+            openOrdersAreAnnouncedLiveAndListedInPages();
+            whatIsInNoMinuteIsNamed();
+        }
     }
 
     /// Each answer meanwhile has the same numbers, or says why not.

@@ -130,6 +130,7 @@ class RelayIT {
     }
 
     @Test
+    @Tag("full")
     void aRelayThatWasDownLosesNothing() throws SQLException {
         startRelay();
         awaitStreaming();

@@ -65,6 +65,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("full")
     void oneTraceLeadsFromTheRequestThroughEveryTopicAndServiceToTheNotification()
             throws IOException, InterruptedException {
         var order = shop.place("alice", "book", 1);

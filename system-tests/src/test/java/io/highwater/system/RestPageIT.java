@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `docs/rest.md` says what the running services say about themselves. `-Drest.page=write` rewrites it.
 @ExtendWith(PlatformLifecycle.class)
+@Tag("full")
 class RestPageIT {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
     private static final Path PAGE = ROOT.resolve("docs/rest.md");

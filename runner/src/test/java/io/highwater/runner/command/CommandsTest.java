@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @FieldSource("COMPLETE")
+    @Tag("full")
     void aCommandRefusesTheOptionsOfOthers(String call) {
         COMPLETE.stream()
                 .flatMap(other -> names(other).stream())

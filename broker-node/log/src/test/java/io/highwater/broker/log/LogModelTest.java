@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,14 +26,29 @@ class LogModelTest {
         return only == null ? IntStream.range(0, Integer.getInteger("sim.seeds", 200)) : IntStream.of(only);
     }
 
+    static IntStream firstSeeds() {
+        return seeds().limit(10);
+    }
+
+    static IntStream otherSeeds() {
+        return seeds().skip(firstSeeds().count());
+    }
+
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("firstSeeds")
     void theLogDoesWhatAListOfRecordsDoes(int seed) {
         try {
             new History(seed).run();
         } catch (AssertionError | RuntimeException e) {
             fail("seed %s; replay it with -Dsim.seed=%s".formatted(seed, seed), e);
         }
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherSeeds")
+    @Tag("full")
+    void theSameHoldsForMoreSeeds(int seed) {
+        theLogDoesWhatAListOfRecordsDoes(seed);
     }
 
     /// One log and its model.

@@ -34,10 +34,12 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Settings of topics, brokers, groups and client metrics: set, shown, and in force without a restart.
+@Tag("full")
 class ConfigAdminIT {
     private static final ConfigResource NODE = new ConfigResource(Type.BROKER, "1");
     private static final ConfigResource ALL_NODES = new ConfigResource(Type.BROKER, "");

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Whatever is announced is answered: every API in every version, in a form that its own reader understands to the last
 /// byte.
+@Tag("full")
 class EveryVersionIT {
     private static final String MESSAGES = "io.highwater.broker.protocol.message.";
     private static final String TOPIC = "versions";

@@ -26,10 +26,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A client that begins a new idempotent producer for each message, in many partitions.
+@Tag("full")
 class ManyProducersIT {
     private static final String TOPIC = "many";
     private static final TopicPartition QUIET = new TopicPartition("quiet", 0);

@@ -31,10 +31,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Places in a log, and how far groups are: found, set and removed.
+@Tag("full")
 class OffsetAdminIT {
     private static final TopicPartition TIMED = new TopicPartition("timed", 0);
 

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +144,7 @@ class ReplicationIT {
     /// The last replica in sync is gone: better no partition than one that has lost records, unless the operator says
     /// so.
     @Test
+    @Tag("full")
     void onlyAnUncleanElectionBringsAPartitionBackWithoutItsLastRecords()
             throws ExecutionException, InterruptedException, IOException {
         try (var producer = producer(Map.of("acks", "all"))) {
@@ -194,6 +196,7 @@ class ReplicationIT {
 
     /// KIP-207: a new leader hears of the high watermark later than the producer did.
     @Test
+    @Tag("full")
     void theEndNeverMovesBackWhenTheLeaderChanges() throws ExecutionException, InterruptedException {
         try (var producer = producer(Map.of("acks", "all", "linger.ms", "0"));
                 var consumer = consumer(Map.of())) {
@@ -259,6 +262,7 @@ class ReplicationIT {
     }
 
     @Test
+    @Tag("full")
     void aPartitionMovesToOtherNodesNoFasterThanItMay() throws ExecutionException, InterruptedException {
         try (var producer = producer(Map.of("acks", "all", "batch.size", "100000"))) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1)))))

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,8 +43,16 @@ class ClusterHistoryTest {
         return LongStream.range(0, SEEDS);
     }
 
+    static LongStream firstSeeds() {
+        return seeds().limit(10);
+    }
+
+    static LongStream otherSeeds() {
+        return seeds().skip(firstSeeds().count());
+    }
+
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("firstSeeds")
     void invariantsHold(long seed) {
         begin(seed);
 
@@ -59,6 +68,13 @@ class ClusterHistoryTest {
         cluster.image.topics().forEach(topic -> assertThat(topic.partitions()).allMatch(PartitionImage::hasLeader));
         assertThat(MetadataImage.EMPTY.apply(Controller.snapshot(cluster.image)))
                 .isEqualTo(cluster.image);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherSeeds")
+    @Tag("full")
+    void theSameHoldsForMoreSeeds(long seed) {
+        invariantsHold(seed);
     }
 
     private void begin(long seed) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,8 +44,16 @@ class GroupInterleavingsTest {
         return one == null ? LongStream.range(0, Long.getLong("core.seeds", 150)) : LongStream.of(one);
     }
 
+    static LongStream firstSeeds() {
+        return seeds().limit(10);
+    }
+
+    static LongStream otherSeeds() {
+        return seeds().skip(firstSeeds().count());
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @MethodSource("firstSeeds")
     void whateverTheOrderTheGroupStaysConsistent(long seed) {
         random = new Random(seed);
         var settings = GroupSettings.DEFAULTS
@@ -67,6 +76,13 @@ class GroupInterleavingsTest {
         checkAllStable();
         checkReplay();
         checkEverythingAnswered();
+    }
+
+    @ParameterizedTest(name = "seed {0}", allowZeroInvocations = true)
+    @MethodSource("otherSeeds")
+    @Tag("full")
+    void theSameHoldsForMoreSeeds(long seed) {
+        whateverTheOrderTheGroupStaysConsistent(seed);
     }
 
     private void step() {

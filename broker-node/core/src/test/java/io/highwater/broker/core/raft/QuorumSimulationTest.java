@@ -3,6 +3,7 @@ package io.highwater.broker.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,14 +15,29 @@ class QuorumSimulationTest {
         return one != null ? LongStream.of(one) : LongStream.range(0, Integer.getInteger("sim.seeds", 200));
     }
 
+    static LongStream firstSeeds() {
+        return seeds().limit(10);
+    }
+
+    static LongStream otherSeeds() {
+        return seeds().skip(firstSeeds().count());
+    }
+
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("firstSeeds")
     void neverLosesWhatIsCommittedAndAgreesInTheEnd(long seed) {
         var quorum = new SimulatedQuorum(seed, RaftSettings.DEFAULT);
 
         quorum.run(30_000, 15_000);
 
         assertThat(quorum.committedEnd()).isGreaterThan(20);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherSeeds")
+    @Tag("full")
+    void theSameHoldsForMoreSeeds(long seed) {
+        neverLosesWhatIsCommittedAndAgreesInTheEnd(seed);
     }
 
     /// On a machine that has no time, answers come when the candidate has given up already.

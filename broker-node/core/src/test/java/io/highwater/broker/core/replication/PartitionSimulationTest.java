@@ -3,6 +3,7 @@ package io.highwater.broker.core.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,13 +14,28 @@ class PartitionSimulationTest {
         return one != null ? LongStream.of(one) : LongStream.range(0, Integer.getInteger("sim.seeds", 200));
     }
 
+    static LongStream firstSeeds() {
+        return seeds().limit(10);
+    }
+
+    static LongStream otherSeeds() {
+        return seeds().skip(firstSeeds().count());
+    }
+
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("firstSeeds")
     void losesNothingThatWasAcknowledgedAndAgreesInTheEnd(long seed) {
         var partition = new SimulatedPartition(seed);
 
         partition.run(10_000, 6_000);
 
         assertThat(partition.acknowledgedCount()).isGreaterThan(100);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("otherSeeds")
+    @Tag("full")
+    void theSameHoldsForMoreSeeds(long seed) {
+        losesNothingThatWasAcknowledgedAndAgreesInTheEnd(seed);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,6 +94,7 @@ class TransactionCoordinatorTest {
 
     /// One of 50 coordinators with a heap of 128 MB, and its part of the ids of a week.
     @Test
+    @Tag("full")
     void theIdsOfAFlinkJobWithACheckpointOfEightTasksEveryTenSecondsFit() {
         coordinator =
                 new TransactionCoordinator(new TransactionSettings(Long.MAX_VALUE / 2, 128 * 1024 * 1024 / 8 / 50));

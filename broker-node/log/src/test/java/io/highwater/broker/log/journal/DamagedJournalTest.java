@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A power loss takes all that the segments had not forced, and the journal is not what it was either.
@@ -35,6 +36,7 @@ class DamagedJournalTest {
     private final List<String> findings = new ArrayList<>();
 
     @Test
+    @Tag("full")
     void everyFlippedBitIsRepairedAndReported() {
         for (var frame : List.of(0, 1, 3)) {
             for (var bit = 0; bit < FRAME_BYTES * 8; bit++) {

@@ -3,6 +3,7 @@ package io.highwater.broker.log.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProducerStatesTest {
@@ -136,6 +137,7 @@ class ProducerStatesTest {
     }
 
     @Test
+    @Tag("full")
     void aFullHouseSendsAwayWhoWasSilentLongest() {
         for (var id = 0; id < ProducerStates.LIMIT; id++) {
             producers.dataAppended(id, (short) 0, 0, id, 0, id, id == 0, 1_000 + id);
@@ -150,6 +152,7 @@ class ProducerStatesTest {
     }
 
     @Test
+    @Tag("full")
     void aFullHouseSendsNobodyAwayWhoHasAnOpenTransaction() {
         for (var id = 0; id < ProducerStates.LIMIT; id++) {
             producers.dataAppended(id, (short) 0, 0, id, 0, id, id % 2 == 0, 1_000 + id);

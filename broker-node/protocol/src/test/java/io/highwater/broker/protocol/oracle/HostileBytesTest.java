@@ -8,11 +8,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Bytes from outside may be anything: the answer is a message or a MalformedMessageException, and never memory for a
 /// length that is only announced.
+@Tag("full")
 class HostileBytesTest {
     private static final int ROUNDS = Integer.getInteger("protocol.hostile", 40);
     private static final byte[][] HOSTILE = {
