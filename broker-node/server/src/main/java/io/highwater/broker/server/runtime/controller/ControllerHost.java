@@ -358,7 +358,7 @@ public final class ControllerHost implements QuorumListener {
         lastLeader = newLeader.isPresent() ? newLeader : lastLeader;
         metadata.setController(newLeader);
         if (quorum.leads(newEpoch)) {
-            Folded all = MetadataFold.more(newest(), log.log(), log.end().offset());
+            Folded all = read(newest(), log.end().offset());
             commits.add(all);
             epoch = newEpoch;
             onActivated.activated(all.image(), former);
@@ -387,16 +387,15 @@ public final class ControllerHost implements QuorumListener {
         if (!decided.isEmpty()) {
             publish(decided.getLast().folded(), decided);
         } else if (commits.isEmpty() && publisher.newest().nextOffset() < committedOffset) {
-            publish(read(), List.of());
+            publish(read(publisher.newest(), committedOffset), List.of());
         }
     }
 
-    /// What others have decided.
-    private Folded read() {
-        Folded known = publisher.newest();
+    /// What the log says up to `end`. It may begin behind what is known: after a leader's snapshot has come, or when
+    /// what was loaded at the start was given up before it was in force.
+    private Folded read(Folded known, long end) {
         boolean isBehindTheStart = known.nextOffset() < log.startOffset();
-        return MetadataFold.more(
-                isBehindTheStart ? MetadataFold.snapshot(log.snapshots()) : known, log.log(), committedOffset);
+        return MetadataFold.more(isBehindTheStart ? MetadataFold.snapshot(log.snapshots()) : known, log.log(), end);
     }
 
     private void publish(Folded next, List<Commits.Commit> decided) {
