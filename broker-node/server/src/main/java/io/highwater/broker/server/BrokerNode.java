@@ -268,7 +268,10 @@ public final class BrokerNode implements AutoCloseable {
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
         join(host, local, registration, member, open);
         storage.directories().markRunning(member.brokerEpoch());
-        storage.setStraysAside(id -> node.metadata().isReplica(nodeId, id));
+        // Only a broker has waited for the metadata.
+        if (config.isBroker()) {
+            storage.setStraysAside(id -> node.metadata().isReplica(nodeId, id));
+        }
         node.metadata()
                 .offline()
                 .onLoss(

@@ -284,6 +284,26 @@ class ClusterIT {
         }
     }
 
+    @Test
+    void aNodeThatRunsOnceAsAControllerKeepsItsPartitions() throws ExecutionException, InterruptedException {
+        try (Admin admin = cluster.admin(3)) {
+            admin.createTopics(List.of(new NewTopic("kept", Map.of(0, List.of(3)))))
+                    .all()
+                    .get();
+        }
+        Path partition = directory.resolve("node-3/kept-0");
+        await().until(() -> Files.exists(partition));
+        cluster.stop(3);
+
+        var settings = cluster.settings(3);
+        settings.put("process.roles", "controller");
+        settings.put("controller.listener.names", "CONTROLLER");
+        settings.put("listeners", "CONTROLLER://127.0.0.1:" + cluster.port(3));
+        Broker.start(BrokerConfig.of(settings)).close();
+
+        assertThat(partition).exists();
+    }
+
     private BrokerConfig node(int id, List<Integer> ports, Map<String, String> more) {
         var settings = new HashMap<>(Map.of(
                 "node.id",
