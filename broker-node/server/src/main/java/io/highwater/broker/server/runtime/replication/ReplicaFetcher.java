@@ -165,7 +165,11 @@ final class ReplicaFetcher {
     // --- asking
 
     private void send() {
-        changed.removeIf(entry -> roleOf(entry).isEmpty() && entries.remove(entry.key) == entry);
+        for (Entry entry : List.copyOf(changed)) {
+            if (roleOf(entry).isEmpty()) {
+                drop(entry.partition);
+            }
+        }
         if (entries.isEmpty()) {
             state = State.READY;
             owner.ended(this);

@@ -7,8 +7,12 @@ import io.highwater.broker.core.controller.MetadataImage;
 import io.highwater.broker.core.controller.MetadataRecord;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
+import io.highwater.broker.protocol.record.Compression;
+import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.ReplicationMetrics;
@@ -24,6 +28,7 @@ import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.ManualShard;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.shard.Shards;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +44,7 @@ class RolesTest {
 
     private final ManualShard shard = new ManualShard();
     private final List<CompletableFuture<Message>> fetches = new ArrayList<>();
+    private final List<FetchRequest> requests = new ArrayList<>();
 
     /// When fetchers merge, it would take the place of the same partition that was opened again.
     @Test
@@ -64,6 +70,42 @@ class RolesTest {
         partition.log().abandon();
     }
 
+    @Test
+    void aPartitionThatGetsAnotherLeaderDuringAFlushLeavesTheFetchSession(@TempDir Path one, @TempDir Path other) {
+        ReplicaFetchers fetchers = fetchers();
+        Partition moving = StoredPartition.open(new SystemDisk(), one, shard, new Uuid(0, 7));
+        Partition staying = StoredPartition.open(new SystemDisk(), other, shard, new Uuid(0, 8));
+        for (Partition partition : List.of(moving, staying)) {
+            partition.follow(LEADER, 0);
+            fetchers.assign(partition);
+        }
+        shard.runAll();
+        fetches.getFirst().complete(nextRecordOf(moving));
+
+        moving.follow(LEADER + 1, 1);
+        fetchers.assign(moving);
+        shard.runAll();
+
+        assertThat(requests).hasSize(2);
+        assertThat(requests.getLast().forgottenTopicsData())
+                .extracting(forgotten -> forgotten.topicId())
+                .containsExactly(moving.topicId());
+        moving.log().abandon();
+        staying.log().abandon();
+    }
+
+    private static FetchResponse nextRecordOf(Partition partition) {
+        var batch = new RecordBatchBuilder(Compression.NONE)
+                .baseOffset(partition.log().nextOffset())
+                .leaderEpoch(0)
+                .append(0, null, new byte[1])
+                .build(UnpooledByteBufAllocator.DEFAULT);
+        var topic = new FetchResponse.FetchableTopicResponse()
+                .topicId(partition.topicId())
+                .partitions(List.of(new FetchResponse.PartitionData().records(new BufferRecords(batch))));
+        return new FetchResponse().sessionId(1).responses(List.of(topic));
+    }
+
     private ReplicaFetchers fetchers() {
         var leader = new RegisterBrokerRecord().brokerId(LEADER);
         leader.endPoints()
@@ -84,6 +126,7 @@ class RolesTest {
         @Override
         @SuppressWarnings("unchecked") // only fetches are asked
         public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
+            requests.add((FetchRequest) request.body());
             fetches.add(new CompletableFuture<>());
             return (CompletionStage<R>) fetches.getLast();
         }

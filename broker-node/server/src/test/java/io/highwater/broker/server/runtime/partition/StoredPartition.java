@@ -26,6 +26,10 @@ public final class StoredPartition {
     private StoredPartition() {}
 
     public static Partition open(Disk disk, Path directory, Shard shard) {
+        return open(disk, directory, shard, new Uuid(0, 7));
+    }
+
+    public static Partition open(Disk disk, Path directory, Shard shard, Uuid topicId) {
         PartitionLog log = PartitionLog.open(disk, directory, ID, CONFIG, LogState.NEW, 0, _ -> {});
         for (int offset = 0; offset < 3; offset++) {
             var batch = new RecordBatchBuilder(Compression.NONE)
@@ -37,6 +41,6 @@ public final class StoredPartition {
         log = PartitionLog.open(disk, directory, ID, CONFIG, new LogState(0, 3, true), 0, _ -> {});
         var background = new InlineBackground();
         var metrics = new LogMetrics(new MetricRegistry());
-        return new Partition(new Uuid(0, 7), log, 3, shard, background, new Flushes(background, metrics), metrics);
+        return new Partition(topicId, log, 3, shard, background, new Flushes(background, metrics), metrics);
     }
 }
