@@ -359,6 +359,11 @@ public final class ControllerHost implements QuorumListener {
         metadata.setController(newLeader);
         if (quorum.leads(newEpoch)) {
             Folded all = read(newest(), log.end().offset());
+            if (all.nextOffset() != log.end().offset()) {
+                // Decisions on a part of the metadata would undo the rest.
+                throw new IllegalStateException("the metadata log ends at offset %s, but was read up to %s"
+                        .formatted(log.end().offset(), all.nextOffset()));
+            }
             commits.add(all);
             epoch = newEpoch;
             onActivated.activated(all.image(), former);

@@ -174,9 +174,9 @@ public final class MetadataLog implements RaftLog {
     /// Waits for the disk: a replica that is so far behind serves no client yet.
     @Override
     public VoterSet installSnapshot(LogPosition snapshot) {
+        flushedEnd.fall(snapshot.offset());
         VoterSet voters = snapshots.install(snapshot);
         tellsVoters |= !voters.isEmpty();
-        flushedEnd.fall(snapshot.offset());
         background.run(log.truncateFully(snapshot.offset(), shard.nowMs()));
         log.prepareFlush().ifPresent(flush -> {
             flush.run();

@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
+import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.store.Disk;
@@ -46,19 +47,31 @@ public record OpenedMetadata(
             // No scrub comes by this log, and the checksums do not cover offsets, epochs and indexes.
             log.scrubber().verify();
             var snapshots = new Snapshots(storage.directories().metadataDisk(), log.directory());
-            // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
-            log.deleteRecords(snapshots.newest().offset());
             Disk disk = storage.directories().metadataDisk();
             var flushedEnd = new FlushedEnd(disk, log.directory());
             if (QuorumState.isForeign(disk, log.directory())) {
                 // Apache Kafka may have cut off what was never committed.
                 flushedEnd.fall(log.nextOffset());
             }
+            LogPosition snapshot = snapshots.newest();
+            if (isBehind(log, snapshot) && flushedEnd.offset() <= snapshot.offset()) {
+                // Throws if it is damaged: then it must replace nothing.
+                snapshots.read();
+                log.truncateFully(snapshot.offset(), nowMs).run();
+            }
+            // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
+            log.deleteRecords(snapshot.offset());
             return new OpenedMetadata(log, snapshots, flushedEnd, MetadataFold.all(log, snapshots), needsSnapshot);
         } catch (RuntimeException e) {
             log.abandon();
             throw e;
         }
+    }
+
+    /// So it is after a crash between storing a leader's snapshot and dropping the log that it replaces.
+    private static boolean isBehind(PartitionLog log, LogPosition snapshot) {
+        return log.nextOffset() < snapshot.offset()
+                || (log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch());
     }
 
     private boolean isWhole() {

@@ -55,7 +55,9 @@ public final class SnapshotSchedule {
     }
 
     private CompletionStage<Void> write(Folded folded) {
-        if (writing || log.log().hasFailed()) {
+        // Between the start and the first commit, nothing is in force.
+        boolean isNewer = folded.nextOffset() > log.snapshot().offset();
+        if (writing || !isNewer || log.log().hasFailed()) {
             return CompletableFuture.completedFuture(null);
         }
         writing = true;
