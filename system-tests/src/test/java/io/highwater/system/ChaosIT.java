@@ -58,6 +58,10 @@ class ChaosIT {
                         .as("%s was killed", process)
                         .containsPattern("(?m)^%s +[1-9]".formatted(process)));
         assertThat(report).as("every order was decided in time").doesNotContain("TIMED_OUT");
+        await().alias("every process is back").atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
+            Platform.Result status = platform.runner(Duration.ofMinutes(1), "status");
+            assertThat(status.exitCode()).as(status.output()).isZero();
+        });
         new Insights(platform).assertAgreeWithTheOrderDatabase();
     }
 }
