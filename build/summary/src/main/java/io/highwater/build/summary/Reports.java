@@ -1,8 +1,10 @@
 package io.highwater.build.summary;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.xml.sax.SAXException;
 /// Reads the XML reports of Surefire and Failsafe.
 final class Reports {
     private static final List<String> FOLDERS = List.of("surefire-reports", "failsafe-reports");
+    private static final PathMatcher REPORT = FileSystems.getDefault().getPathMatcher("glob:TEST-*.xml");
 
     /// A test says what it needs, and may add details after a colon. JUnit puts its own words in front.
     private static final Pattern NEED = Pattern.compile("needs [^:\\n]+");
@@ -38,8 +41,9 @@ final class Reports {
         Path folder = module.resolve("target").resolve(name);
         var tests = new ArrayList<TestCase>();
         if (Files.isDirectory(folder)) {
-            try (var reports = Files.newDirectoryStream(folder, "TEST-*.xml")) {
-                for (Path report : reports) {
+            // A second execution of a plugin has a folder of its own in there.
+            try (var reports = Files.find(folder, 2, (file, attributes) -> REPORT.matches(file.getFileName()))) {
+                for (Path report : reports.toList()) {
                     if (!Files.getLastModifiedTime(report).toInstant().isBefore(since)) {
                         tests.addAll(inReport(module, report));
                     }

@@ -30,7 +30,7 @@ class SummaryTest {
             <testcase classname="shop.CartTest"><failure/></testcase>
             <testcase classname="shop.CartTest"><skipped message="not on Mondays"/></testcase>\
             """);
-        report("libs/b/target/failsafe-reports/TEST-2.xml", BEGIN, """
+        report("libs/b/target/failsafe-reports/old-client/TEST-2.xml", BEGIN, """
             <testcase classname="shop.KcatIT"><skipped>TestAbortedException: needs the package kcat
                 at shop.KcatIT</skipped></testcase>
             <testcase classname="shop.LoginIT"><skipped message="needs the package kcat: not on the PATH"/></testcase>\
