@@ -7,7 +7,6 @@ import io.highwater.testing.TestDatabase;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -17,7 +16,6 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @SuppressWarnings("deprecation")
-@Tag("full")
 class PipelinedDataSourceIT {
     private final LongAdder transactions = new LongAdder();
     private final DataSource database = new PipelinedDataSource(
