@@ -93,6 +93,10 @@ class GuardedProviders implements Providers, AutoCloseable {
         return guards;
     }
 
+    CircuitBreakerRegistry circuitBreakers() {
+        return circuitBreakers;
+    }
+
     @Override
     public void close() {
         callers.shutdownNow();

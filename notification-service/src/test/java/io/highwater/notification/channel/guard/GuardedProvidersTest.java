@@ -1,7 +1,6 @@
 package io.highwater.notification.channel.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.LookUp;
@@ -45,9 +44,14 @@ class GuardedProvidersTest {
     @Test
     void aProviderCountsAsFailingUntilATrialSucceeds() {
         sms.send = () -> BUSY;
-        try (var guarded = guarded(Duration.ofMillis(1))) {
+        try (var guarded = guarded()) {
             IntStream.range(0, 4).forEach(_ -> guarded.send(Channel.SMS, MESSAGE, false));
-            await().until(() -> guarded.room(Channel.SMS) == 1);
+            // In place of the breaker's timer, which a short wait lets fire before the breaker is open.
+            var breaker = guarded.circuitBreakers().circuitBreaker("sms");
+            assertThat(breaker.getCircuitBreakerConfig().isAutomaticTransitionFromOpenToHalfOpenEnabled())
+                    .isTrue();
+            breaker.transitionToHalfOpenState();
+            assertThat(guarded.room(Channel.SMS)).isOne();
             assertThat(failing(Channel.SMS)).isOne();
             assertThat(failing(Channel.PUSH)).isZero();
 
@@ -144,11 +148,7 @@ class GuardedProvidersTest {
     }
 
     private GuardedProviders guarded() {
-        return guarded(Duration.ofMinutes(1));
-    }
-
-    private GuardedProviders guarded(Duration openFor) {
-        var settings = new GuardSettings(2, null, 100, Duration.ofMillis(100), 50, 4, openFor);
+        var settings = new GuardSettings(2, null, 100, Duration.ofMillis(100), 50, 4, Duration.ofMinutes(1));
         return new GuardedProviders(List.of(push, sms), settings, meters);
     }
 
