@@ -285,7 +285,7 @@ class ClusterIT {
     }
 
     @Test
-    void aNodeThatRunsOnceAsAControllerKeepsItsPartitions() throws ExecutionException, InterruptedException {
+    void aNodeThatRunsOnceAsAControllerLeavesItsPartitionsToTheNextStart() throws Exception {
         try (Admin admin = cluster.admin(3)) {
             admin.createTopics(List.of(new NewTopic("kept", Map.of(0, List.of(3)))))
                     .all()
@@ -294,6 +294,9 @@ class ClusterIT {
         Path partition = directory.resolve("node-3/kept-0");
         await().until(() -> Files.exists(partition));
         cluster.stop(3);
+        // As after a crash.
+        Path cleanShutdown = partition.resolveSibling(".kafka_cleanshutdown");
+        Files.delete(cleanShutdown);
 
         var settings = cluster.settings(3);
         settings.put("process.roles", "controller");
@@ -302,6 +305,7 @@ class ClusterIT {
         Broker.start(BrokerConfig.of(settings)).close();
 
         assertThat(partition).exists();
+        assertThat(cleanShutdown).doesNotExist();
     }
 
     private BrokerConfig node(int id, List<Integer> ports, Map<String, String> more) {

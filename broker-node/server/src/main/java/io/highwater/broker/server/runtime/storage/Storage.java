@@ -16,6 +16,7 @@ import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -391,8 +392,13 @@ public final class Storage implements AutoCloseable {
     ///
     /// @param unclean partitions whose log is not known to be whole: their directories must be checked
     public void markCleanShutdown(long brokerEpoch, Collection<TopicPartition> unclean) {
+        var unchecked = new ArrayList<>(unclean);
+        // What was never opened was not recovered from an earlier crash either.
+        found.values().stream()
+                .filter(hosted -> !hosted.state().cleanShutdown())
+                .forEach(hosted -> unchecked.add(hosted.partition()));
         for (LogDirectory directory : directories.onlineWithMetadata()) {
-            if (unclean.stream().noneMatch(partition -> placements.isIn(directory, partition))) {
+            if (unchecked.stream().noneMatch(partition -> placements.isIn(directory, partition))) {
                 directory.markCleanShutdown(
                         brokerEpoch,
                         closed.values().stream()
