@@ -46,7 +46,8 @@ public final class MetadataFold {
         return folded;
     }
 
-    private static List<RecordBatch> soundBatches(PartitionLog log, long offset) {
+    /// The next batches from an offset on, up to the first that is damaged.
+    static List<RecordBatch> soundBatches(PartitionLog log, long offset) {
         var sound = new ArrayList<RecordBatch>();
         try {
             for (RecordBatch batch : read(log, offset, log.nextOffset())) {

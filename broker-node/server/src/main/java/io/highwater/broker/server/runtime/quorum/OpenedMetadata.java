@@ -7,6 +7,8 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.server.runtime.quorum.MetadataFold.Folded;
 import io.highwater.broker.server.runtime.storage.Storage;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The metadata log as a start finds it, and what it says.
 ///
@@ -18,6 +20,8 @@ import java.util.Optional;
 /// @param needsSnapshot whether Apache Kafka could read the folder only with a snapshot of everything in the log
 public record OpenedMetadata(
         PartitionLog log, Snapshots snapshots, FlushedEnd flushedEnd, Folded folded, boolean needsSnapshot) {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenedMetadata.class);
+
     /// Blocking.
     ///
     /// @throws DamagedMetadataException     when no other node is known to have what is missing
@@ -57,6 +61,10 @@ public record OpenedMetadata(
             if (isBehind(log, snapshot) && flushedEnd.offset() <= snapshot.offset()) {
                 // Throws if it is damaged: then it must replace nothing.
                 snapshots.read();
+                LOG.atWarn()
+                        .addKeyValue("end", log.nextOffset())
+                        .addKeyValue("snapshot", snapshot)
+                        .log("the metadata log is behind its snapshot, and begins anew there");
                 log.truncateFully(snapshot.offset(), nowMs).run();
             }
             // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
@@ -70,8 +78,14 @@ public record OpenedMetadata(
 
     /// So it is after a crash between storing a leader's snapshot and dropping the log that it replaces.
     private static boolean isBehind(PartitionLog log, LogPosition snapshot) {
-        return log.nextOffset() < snapshot.offset()
-                || (log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch());
+        boolean isOlder = log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch();
+        if (isOlder && log.nextOffset() > snapshot.offset()) {
+            // The file of epochs may be damaged, so records are dropped only if they say the same.
+            var beyond = MetadataFold.soundBatches(log, snapshot.offset());
+            return !beyond.isEmpty()
+                    && beyond.stream().allMatch(batch -> batch.partitionLeaderEpoch() < snapshot.epoch());
+        }
+        return isOlder || log.nextOffset() < snapshot.offset();
     }
 
     private boolean isWhole() {

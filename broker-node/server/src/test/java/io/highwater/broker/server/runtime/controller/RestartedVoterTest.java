@@ -133,6 +133,24 @@ class RestartedVoterTest {
         }
     }
 
+    @Test
+    void aWrongFileOfEpochsCostsNoRecords() throws IOException {
+        long end;
+        try (var node = new Node(NO_SNAPSHOT)) {
+            node.runUntil(node.host::isActive);
+            node.commit();
+            end = node.status().nextOffset();
+        }
+        new Snapshots(new SystemDisk(), metadataFolder()).write(new LogPosition(1, 1), VoterSet.EMPTY, List.of(), 0);
+        // As Apache Kafka leaves a directory, but with epoch 0 in place of 1.
+        Files.delete(metadataFolder().resolve("flushed-end"));
+        Files.writeString(metadataFolder().resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
+
+        try (var node = new Node(NO_SNAPSHOT)) {
+            assertThat(node.status().nextOffset()).isEqualTo(end);
+        }
+    }
+
     private Path metadataFolder() {
         return directory.resolve("__cluster_metadata-0");
     }
@@ -230,6 +248,7 @@ class RestartedVoterTest {
         public void close() {
             resultOf(host.stop(1_000));
             host.close();
+            storage.markCleanShutdown(-1, List.of());
             storage.close();
         }
     }
