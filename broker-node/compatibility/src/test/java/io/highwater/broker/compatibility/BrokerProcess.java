@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,7 +86,7 @@ public final class BrokerProcess implements AutoCloseable {
             Path home = Files.createDirectories(directory.resolve("node-" + id));
             cluster.add(new BrokerProcess(home, ports.get(id - 1), overrides(own)));
         }
-        cluster.forEach(BrokerProcess::awaitListening);
+        cluster.forEach(BrokerProcess::awaitJoined);
         return List.copyOf(cluster);
     }
 
@@ -193,10 +194,19 @@ public final class BrokerProcess implements AutoCloseable {
         }
     }
 
+    /// A node of a cluster listens before it has joined. Until then, other nodes lead its new partitions.
+    private void awaitJoined() {
+        awaitStart(() -> output().contains("started in"));
+    }
+
     private void awaitListening() {
+        awaitStart(() -> connects().isPresent());
+    }
+
+    private void awaitStart(BooleanSupplier hasStarted) {
         await().atMost(START).pollInterval(Duration.ofMillis(20)).until(() -> {
             assertThat(process.isAlive()).as("broker died: %s", output()).isTrue();
-            return connects().isPresent();
+            return hasStarted.getAsBoolean();
         });
     }
 

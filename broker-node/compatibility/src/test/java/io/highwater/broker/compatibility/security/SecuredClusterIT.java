@@ -82,9 +82,6 @@ class SecuredClusterIT {
                             id == 3 ? "SunJSSE" : "")));
             return settings;
         });
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(nodes)
-                        .allSatisfy(node -> assertThat(node.output()).contains("started in")));
         admin = Admin.create(as("admin"));
     }
 
