@@ -193,7 +193,7 @@ public class Quarantine implements SmartLifecycle {
 
     @Override
     public void start() {
-        watcher = Thread.ofVirtual().name("quarantine-watch").start(this::watch);
+        watcher = Thread.ofPlatform().daemon().name("quarantine-watch").start(this::watch);
     }
 
     private void watch() {

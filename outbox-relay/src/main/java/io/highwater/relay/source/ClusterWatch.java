@@ -25,7 +25,7 @@ class ClusterWatch implements SmartLifecycle {
 
     @Override
     public void start() {
-        watcher = Thread.ofVirtual().name("cluster-watch").start(this::watch);
+        watcher = Thread.ofPlatform().daemon().name("cluster-watch").start(this::watch);
     }
 
     private void watch() {

@@ -41,7 +41,7 @@ public class Relays implements SmartLifecycle {
     public void stop() {
         var halts = new ArrayList<Thread>();
         for (var relay : relays.values()) {
-            halts.add(Thread.ofVirtual().start(() -> relay.shutDown(STOP_WITHIN)));
+            halts.add(Thread.ofPlatform().daemon().start(() -> relay.shutDown(STOP_WITHIN)));
         }
         for (var halt : halts) {
             try {

@@ -79,8 +79,10 @@ final class SourceRelay {
         this.walWatch = new LogWatch(source, database);
         this.progress = new SourceProgress(source, clock, meters);
         this.position = new PositionFile(EngineProperties.positionFile(source, settings));
+        // Not virtual, like the relay's other loops: virtual threads that load classes from the executable jar at the
+        // same time can block all their carriers for good (spring-projects/spring-boot#51463).
         this.loop = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofVirtual().name("relay-" + source.name()).factory());
+                Thread.ofPlatform().daemon().name("relay-" + source.name()).factory());
         gauge(meters, "highwater.relay.lag.bytes", "Write-ahead log that is not confirmed yet", () -> lagBytes);
         gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", progress::lagSeconds);
         gauge(meters, "highwater.relay.restarts", "Engines that failed and were restarted", () -> restarts);
@@ -348,7 +350,7 @@ final class SourceRelay {
     private void stop() {
         var stopping = run;
         if (stopping != null) {
-            Thread.ofVirtual().name("stop-" + source.name()).start(stopping::stop);
+            Thread.ofPlatform().daemon().name("stop-" + source.name()).start(stopping::stop);
         }
     }
 
