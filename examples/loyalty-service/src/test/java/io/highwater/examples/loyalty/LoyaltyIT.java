@@ -47,6 +47,8 @@ class LoyaltyIT {
         createDatabase();
     }
 
+    private static final Path RELAY_LOG = Path.of("target", "relay.log");
+
     @TempDir
     private static Path directory;
 
@@ -80,13 +82,21 @@ class LoyaltyIT {
         for (var other : List.of("orders", "inventory", "payments", "sagas", "notifications")) {
             command.add("--highwater.relay.sources.%s.enabled=false".formatted(other));
         }
-        relay = new ProcessBuilder(command).inheritIO().start();
+        // With this JVM's output, a relay that outlives the test would keep the build waiting.
+        relay = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(RELAY_LOG.toFile())
+                .start();
     }
 
     @AfterAll
-    static void stopRelay() throws InterruptedException {
+    static void stopRelay() throws IOException, InterruptedException {
         relay.destroy();
-        assertThat(relay.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        boolean hasEnded = relay.waitFor(30, TimeUnit.SECONDS);
+        relay.destroyForcibly();
+        assertThat(hasEnded)
+                .as("the relay ends when asked to; its log:%n%s", Files.readString(RELAY_LOG))
+                .isTrue();
     }
 
     @Test
