@@ -90,6 +90,9 @@ public final class DueSagas {
     /// In an outage this throws too, and the saga stays due.
     private void putOff(UUID sagaId, RuntimeException cause) {
         transactions.executeWithoutResult(_ -> store.putOff(sagaId, clock.instant()));
-        LOG.atError().addKeyValue("sagaId", sagaId).setCause(cause).log("a saga could not be woken; put off");
+        LOG.atError()
+                .addKeyValue("sagaId", sagaId)
+                .setCause(cause)
+                .log("the saga {} could not be woken; put off", sagaId);
     }
 }

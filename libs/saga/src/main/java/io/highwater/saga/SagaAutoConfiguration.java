@@ -103,7 +103,8 @@ public final class SagaAutoConfiguration {
                 outbox,
                 application,
                 new CommitCheck(JdbcClient.create(dataSource)),
-                counter.getIfUnique(() -> SagaOutlet.Counter.NONE));
+                counter.getIfUnique(() -> SagaOutlet.Counter.NONE),
+                new SagaLog(settings.logBusinessKey()));
         var trace = new SagaTrace(
                 traces.getIfUnique(() -> TraceContext.NONE),
                 spans.getIfUnique(() -> SagaTrace.Spans.NONE),

@@ -10,34 +10,31 @@ import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
-import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 import org.springframework.context.ApplicationEventPublisher;
 
 /// Where a decision leaves the engine: timeline to the database, commands to the outbox, the end to the application,
 /// and all of it to the log and the counters.
 final class SagaOutlet {
-    private static final Logger LOG = LoggerFactory.getLogger(SagaOutlet.class);
-
     private final SagaStore store;
     private final Outbox outbox;
     private final ApplicationEventPublisher application;
     private final CommitCheck commitCheck;
     private final Counter counter;
+    private final SagaLog log;
 
     SagaOutlet(
             SagaStore store,
             Outbox outbox,
             ApplicationEventPublisher application,
             CommitCheck commitCheck,
-            Counter counter) {
+            Counter counter,
+            SagaLog log) {
         this.store = store;
         this.outbox = outbox;
         this.application = application;
         this.commitCheck = commitCheck;
         this.counter = counter;
+        this.log = log;
     }
 
     /// Counts what has happened to sagas.
@@ -71,43 +68,6 @@ final class SagaOutlet {
 
     private void tell(StoredSaga saga, TimelineEntry entry) {
         counter.count(saga.type(), entry.what());
-        LOG.atLevel(level(entry.what())).addKeyValue("sagaId", saga.id()).log(() -> sentence(entry));
-    }
-
-    /// `step succeeded, reserve-stock: StockReserved`
-    private static String sentence(TimelineEntry entry) {
-        var what = entry.what() == TimelineEntry.What.TURNED_BACK
-                ? "compensating"
-                : entry.what().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        var step = entry.step().isEmpty() ? "" : ", " + entry.step();
-        var detail = entry.detail().isEmpty() ? "" : ": " + entry.detail();
-        // A detail may be a customer's text, which must not forge a line of the log.
-        return (what + step + detail).replaceAll("\\p{Cc}", "?");
-    }
-
-    private static Level level(TimelineEntry.What what) {
-        return switch (what) {
-            case OPERATOR_NEEDED -> Level.ERROR;
-            case ANSWER_OVERDUE, EXPIRED -> Level.WARN;
-            case STARTED,
-                    TURNED_BACK,
-                    COMPLETED,
-                    REJECTED,
-                    OPERATOR_RETRIED,
-                    OPERATOR_COMPENSATED,
-                    OPERATOR_SKIPPED,
-                    CANCEL_ACCEPTED,
-                    CANCEL_IGNORED,
-                    SUSPENDED,
-                    RESUMED -> Level.INFO;
-            case START_IGNORED,
-                    COMMAND_SENT,
-                    COMMAND_SENT_AGAIN,
-                    COMMAND_HELD,
-                    STEP_SUCCEEDED,
-                    STEP_REFUSED,
-                    STEP_COMPENSATED,
-                    ANSWER_IGNORED -> Level.DEBUG;
-        };
+        log.tell(saga, entry);
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.LogText;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.Receiver;
@@ -110,11 +111,9 @@ final class SagaReceiver implements Receiver {
                 .toList();
         if (found.isEmpty()) {
             byId.forEach(this::requireVisible);
-            LOG.atWarn()
-                    .addKeyValue(
-                            "for",
-                            byId.isEmpty() ? byKey.iterator().next().input().businessKey() : byId)
-                    .log("{} for an unknown saga", reply.name());
+            var saga =
+                    LogText.of(byId.isEmpty() ? byKey.iterator().next().input().businessKey() : byId);
+            LOG.atWarn().addKeyValue("for", saga).log("{} for an unknown saga: {}", reply.name(), saga);
             return;
         }
         var askers = found.size() == 1
@@ -142,7 +141,7 @@ final class SagaReceiver implements Receiver {
     private void cancel(Request<Input.Cancel> request) {
         var key = request.input().businessKey();
         if (sagas.cancel(request.type(), key, request.input().reason()).isEmpty()) {
-            LOG.atWarn().log("a request to cancel {} {}, which has no saga", request.type(), key);
+            LOG.atWarn().log("a request to cancel {} {}, which has no saga", request.type(), LogText.of(key));
         }
     }
 

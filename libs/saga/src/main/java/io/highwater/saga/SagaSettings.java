@@ -4,6 +4,7 @@ import io.highwater.outbox.housekeeping.Expiry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings of the sagas of an application. How long a saga waits is part of its definition.
@@ -19,6 +20,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param allowStranded   Whether the application starts although running sagas lack their definition. They are
 ///                        logged, and wait until it is back.
 /// @param businessKeyName What the business key is called in the MDC and in the operator endpoints.
+/// @param logBusinessKey  Whether each log message about a saga ends with its type and business key. Not needed with
+///                        a log pattern that prints the key from the MDC.
 @ConfigurationProperties("highwater.saga")
 public record SagaSettings(
         @Nullable String group,
@@ -27,7 +30,9 @@ public record SagaSettings(
         @DefaultValue("10s") Duration metricsInterval,
         @DefaultValue("365d") Duration keep,
         @DefaultValue("false") boolean allowStranded,
-        @DefaultValue("businessKey") String businessKeyName) {
+        @DefaultValue("businessKey") String businessKeyName,
+        @DefaultValue("true") boolean logBusinessKey) {
+    @ConstructorBinding
     public SagaSettings {
         Expiry.requireLongerThanInbox("highwater.saga.keep", keep);
         if (scanInterval.toMillis() < 1 || metricsInterval.toMillis() < 1) {
@@ -37,6 +42,18 @@ public record SagaSettings(
         if (businessKeyName.isBlank()) {
             throw new IllegalArgumentException("highwater.saga.business-key-name must not be empty");
         }
+    }
+
+    /// With the business key in the log.
+    public SagaSettings(
+            @Nullable String group,
+            Duration scanInterval,
+            Duration grace,
+            Duration metricsInterval,
+            Duration keep,
+            boolean allowStranded,
+            String businessKeyName) {
+        this(group, scanInterval, grace, metricsInterval, keep, allowStranded, businessKeyName, true);
     }
 
     String groupOf(String application) {

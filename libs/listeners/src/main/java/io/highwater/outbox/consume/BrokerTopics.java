@@ -84,7 +84,7 @@ final class BrokerTopics {
                 meters.counter("highwater.topics.recreated", "topic", topic).increment();
                 LOG.atError()
                         .addKeyValue("topic", topic)
-                        .log("a topic was deleted; it exists again, without its records");
+                        .log("the topic {} was deleted; it exists again, without its records", topic);
             }
         } catch (ExecutionException | KafkaException e) {
             // The consumers' connections tell of a broker that is down.
@@ -165,7 +165,10 @@ final class BrokerTopics {
             LOG.atLevel(level)
                     .addKeyValue("topic", name)
                     .addKeyValue("error", String.valueOf(e.getCause()))
-                    .log("dead letters expire unless their topic has retention.ms=-1, which this user cannot set");
+                    .log(
+                            "dead letters expire unless {} has retention.ms=-1, which this user cannot set: {}",
+                            name,
+                            String.valueOf(e.getCause()));
         }
     }
 

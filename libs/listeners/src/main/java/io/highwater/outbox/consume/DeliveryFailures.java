@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.outbox.LogText;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
@@ -112,13 +113,13 @@ public final class DeliveryFailures {
                 return;
             }
             if (isOutage(thrown)) {
-                outages.down(String.valueOf(rootOf(causeOf(thrown))));
+                outages.down(reason(causeOf(thrown)));
             } else if (!isUndecodable(causeOf(thrown))) {
                 LOG.atWarn()
-                        .addKeyValue("message", position(message))
+                        .addKeyValue("record", position(message))
                         .addKeyValue("attempt", attempt)
                         .setCause(causeOf(thrown))
-                        .log("handling a message failed");
+                        .log("handling a message failed at attempt {}: {}", attempt, position(message));
             }
         }
 
@@ -127,21 +128,31 @@ public final class DeliveryFailures {
             meters.counter("highwater.consumer.dead.letters", "topic", message.topic())
                     .increment();
             LOG.atError()
-                    .addKeyValue("message", position(message))
-                    .addKeyValue("error", String.valueOf(rootOf(causeOf(thrown))))
-                    .log("moved a message to {}{}", message.topic(), DEAD_LETTER_SUFFIX);
+                    .addKeyValue("record", position(message))
+                    .addKeyValue("error", reason(causeOf(thrown)))
+                    .log(
+                            "moved a message to {}{}: {} failed with {}",
+                            message.topic(),
+                            DEAD_LETTER_SUFFIX,
+                            position(message),
+                            reason(causeOf(thrown)));
         }
 
         @Override
         public void recoveryFailed(ConsumerRecord<?, ?> message, @Nullable Exception original, Exception failure) {
             LOG.atWarn()
-                    .addKeyValue("message", position(message))
-                    .addKeyValue("error", String.valueOf(rootOf(failure)))
-                    .log("could not write to {}{}, will try again", message.topic(), DEAD_LETTER_SUFFIX);
+                    .addKeyValue("record", position(message))
+                    .addKeyValue("error", reason(failure))
+                    .log(
+                            "could not write {} to {}{}, will try again: {}",
+                            position(message),
+                            message.topic(),
+                            DEAD_LETTER_SUFFIX,
+                            reason(failure));
         }
 
-        private static Throwable rootOf(Throwable thrown) {
-            return thrown.getCause() == null ? thrown : rootOf(thrown.getCause());
+        private static String reason(Throwable thrown) {
+            return thrown.getCause() == null ? LogText.of(thrown) : reason(thrown.getCause());
         }
     }
 }

@@ -99,7 +99,9 @@ final class GroupMembership {
                     .forEach(partition -> consumer.seek(
                             partition, records.records(partition).getFirst().offset()));
         } catch (KafkaException e) { // a shutdown, or something that the container's next poll meets again
-            LOG.atDebug().addKeyValue("error", e.getMessage()).log("a poll beside a handler failed");
+            LOG.atDebug()
+                    .addKeyValue("error", e.getMessage())
+                    .log("a poll beside a handler failed: {}", e.getMessage());
         } finally {
             running.retainAll(consumer.assignment());
             consumer.resume(running);

@@ -113,7 +113,10 @@ final class HandlerTimeout {
             if (timedOut == null) {
                 timedOut = new TransactionTimedOutException(describe());
                 timedOut.setStackTrace(thread.getStackTrace());
-                LOG.atError().addKeyValue("group", group).setCause(timedOut).log("a handler hangs; aborting it");
+                LOG.atError()
+                        .addKeyValue("group", group)
+                        .setCause(timedOut)
+                        .log("a handler hangs in the group {}; aborting it", group);
             }
             if (backend != null) {
                 backend.abort();

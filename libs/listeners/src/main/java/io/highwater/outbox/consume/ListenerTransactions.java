@@ -64,7 +64,7 @@ final class ListenerTransactions {
             LOG.atError()
                     .addKeyValue("group", group)
                     .setCause(e)
-                    .log("a callback failed after the commit of {}", subject);
+                    .log("a callback failed after the commit of {} in the group {}", subject, group);
         }
     }
 

@@ -83,7 +83,10 @@ final class Listeners {
                 LOG.atError()
                         .addKeyValue("group", listener.name())
                         .addKeyValue("nextTryMs", wait.toMillis())
-                        .log("a listener does not run; starting it again");
+                        .log(
+                                "the listener {} does not run; starting it again, and if that fails, in {} ms",
+                                listener.name(),
+                                wait.toMillis());
                 start();
             }
         }
@@ -95,7 +98,9 @@ final class Listeners {
             } catch (RuntimeException e) { // the watch goes on, and tries again
                 failedStart = "cannot start: "
                         + NestedExceptionUtils.getMostSpecificCause(e).getMessage();
-                LOG.atError().addKeyValue("group", listener.name()).log("a listener {}", failedStart);
+                LOG.atError()
+                        .addKeyValue("group", listener.name())
+                        .log("the listener {} {}", listener.name(), failedStart);
             }
         }
 

@@ -29,11 +29,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -154,12 +157,15 @@ class ListeningIT {
     }
 
     @Test
-    void anUnknownMajorVersionGoesToTheDeadLetters() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void anUnknownMajorVersionGoesToTheDeadLetters(CapturedOutput log) {
         send(id, "Note.v2", "{\"words\": []}");
         sendLast();
 
         awaitHandled("last");
         assertThat(header(deadLetter(id), "kafka_dlt-exception-message")).contains("Note.v2");
+        assertThat(log)
+                .containsPattern("moved a message to %1$s-dlt: %1$s-\\d+@\\d+ failed with .*Note.v2".formatted(TOPIC));
     }
 
     @Test

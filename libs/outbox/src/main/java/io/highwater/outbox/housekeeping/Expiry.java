@@ -43,7 +43,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
         try {
             var total = deleteAll();
             if (total > 0) {
-                LOG.atInfo().addKeyValue("count", total).log("deleted old {}", rows);
+                LOG.atInfo().addKeyValue("count", total).log("deleted {} old {}", total, rows);
             }
         } catch (RuntimeException e) {
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {

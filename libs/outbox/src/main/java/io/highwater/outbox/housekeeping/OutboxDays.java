@@ -72,7 +72,7 @@ public final class OutboxDays {
             LOG.atWarn()
                     .addKeyValue("table", tableOf(day))
                     .addKeyValue("error", e.getMessage())
-                    .log("could not create an outbox partition");
+                    .log("could not create the outbox partition {}: {}", tableOf(day), e.getMessage());
         }
     }
 
@@ -125,7 +125,7 @@ public final class OutboxDays {
             jdbc.sql("DELETE FROM outbox_expired_day WHERE table_name = :table")
                     .param("table", table)
                     .update();
-            LOG.atInfo().addKeyValue("table", table).log("dropped an outbox partition");
+            LOG.atInfo().addKeyValue("table", table).log("dropped the outbox partition {}", table);
         }
         return tables;
     }

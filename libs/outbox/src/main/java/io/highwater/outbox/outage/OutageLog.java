@@ -1,5 +1,6 @@
 package io.highwater.outbox.outage;
 
+import io.highwater.outbox.LogText;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ public final class OutageLog {
         reason = cause;
         if (!down) {
             down = true;
-            LOG.atWarn().addKeyValue("error", cause).log("waiting for {}", what);
+            LOG.atWarn().addKeyValue("error", cause).log("waiting for {}: {}", what, LogText.of(cause));
         }
     }
 

@@ -115,7 +115,7 @@ public final class Schemas {
                             .formatted(script, firstLineOf(e)),
                     e);
         }
-        LOG.atInfo().addKeyValue("script", script).log("migrated the tables of the {}", schema.name());
+        LOG.atInfo().addKeyValue("script", script).log("migrated the tables of the {} with {}", schema.name(), script);
     }
 
     private void record(Schema schema, int version) {

@@ -107,7 +107,10 @@ final class IsolatedRelay implements RunningRelay {
             outbox.dropUnusedSlots();
         } catch (IllegalStateException failed) {
             // Usual when the JVM ends: the database of the tests is stopped at the same time.
-            LOG.atInfo().addKeyValue("slot", slot).addKeyValue("error", failed).log("the slot was not dropped");
+            LOG.atInfo()
+                    .addKeyValue("slot", slot)
+                    .addKeyValue("error", failed)
+                    .log("the slot {} was not dropped: {}", slot, failed.toString());
         }
     }
 }

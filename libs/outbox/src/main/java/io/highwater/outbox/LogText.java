@@ -1,0 +1,16 @@
+package io.highwater.outbox;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Foreign text in a log message. The application's log pattern may print it as it is.
+public final class LogText {
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+    private LogText() {}
+
+    /// With a `?` for each line break and control character, so that it can neither forge a line nor steer a terminal.
+    public static String of(@Nullable Object text) {
+        return CONTROL.matcher(String.valueOf(text)).replaceAll("?");
+    }
+}

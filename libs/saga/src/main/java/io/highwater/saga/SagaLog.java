@@ -1,0 +1,88 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.LogText;
+import io.highwater.saga.engine.Leg;
+import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.store.StoredSaga;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.slf4j.event.Level;
+
+/// Writes a saga's timeline to the log, one line for each entry.
+///
+/// @param withBusinessKey whether each message ends with the saga's type and business key
+record SagaLog(boolean withBusinessKey) {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger(SagaOutlet.class);
+
+    void tell(StoredSaga saga, TimelineEntry entry) {
+        var line = LOG.atLevel(level(entry.what()));
+        // Spring Boot's structured formats drop a line that has a key twice.
+        if (MDC.get("sagaId") == null) {
+            line = line.addKeyValue("sagaId", saga.id());
+        }
+        line.log(() -> message(saga, entry));
+    }
+
+    String message(StoredSaga saga, TimelineEntry entry) {
+        var whose = withBusinessKey ? " (%s %s)".formatted(saga.type(), saga.businessKey()) : "";
+        return LogText.of(sentence(saga, entry) + whose);
+    }
+
+    private static String sentence(StoredSaga saga, TimelineEntry entry) {
+        var step = entry.step();
+        var detail = entry.detail().isEmpty() ? "" : ": " + entry.detail();
+        return switch (entry.what()) {
+            case STARTED -> saga.type() + " saga started";
+            case START_IGNORED -> "start ignored" + detail;
+            case COMMAND_SENT -> command(saga, entry);
+            case COMMAND_SENT_AGAIN -> command(saga, entry) + " again";
+            case COMMAND_HELD -> command(saga, entry) + " is held until the saga is resumed";
+            case STEP_SUCCEEDED -> step + " succeeded" + detail;
+            case STEP_REFUSED -> step + " refused" + detail;
+            case STEP_COMPENSATED -> step + " compensated" + detail;
+            case ANSWER_IGNORED -> "reply ignored" + detail;
+            case ANSWER_OVERDUE -> step + " timed out" + detail;
+            case EXPIRED -> "expired at " + step + detail;
+            case CANCEL_ACCEPTED -> "cancellation accepted" + detail;
+            case CANCEL_IGNORED -> "cancellation ignored" + detail;
+            case TURNED_BACK -> "turning back" + detail;
+            case OPERATOR_NEEDED -> "operator needed for " + step + detail;
+            case OPERATOR_RETRIED -> step + " retried by " + entry.actor() + detail;
+            case OPERATOR_COMPENSATED -> "cancelled by " + entry.actor() + detail;
+            case OPERATOR_SKIPPED -> step + " skipped by " + entry.actor() + detail;
+            case SUSPENDED -> "suspended by " + entry.actor() + detail;
+            case RESUMED -> "resumed by " + entry.actor() + detail;
+            case COMPLETED -> "completed after " + age(saga, entry);
+            case REJECTED -> "rejected after " + age(saga, entry) + detail;
+        };
+    }
+
+    /// The detail of an entry about a command is its leg.
+    private static String command(StoredSaga saga, TimelineEntry entry) {
+        var steps = saga.state().steps().stream().map(StepState::name).toList();
+        return switch (Leg.valueOf(entry.detail())) {
+            case ACTION -> "step %s/%s %s".formatted(steps.indexOf(entry.step()) + 1, steps.size(), entry.step());
+            case COMPENSATION -> "compensating " + entry.step();
+            case REJECTION -> "sending the rejection";
+        };
+    }
+
+    private static String age(StoredSaga saga, TimelineEntry entry) {
+        var age = Duration.between(saga.state().startedAt(), entry.at());
+        return age.toSeconds() < 10 ? age.toMillis() + " ms" : age.toSeconds() + " s";
+    }
+
+    private static Level level(TimelineEntry.What what) {
+        return switch (what) {
+            case OPERATOR_NEEDED -> Level.ERROR;
+            case ANSWER_OVERDUE, EXPIRED -> Level.WARN;
+            // They change nothing, or the next line implies them.
+            case START_IGNORED, ANSWER_IGNORED, STEP_SUCCEEDED, STEP_REFUSED, STEP_COMPENSATED -> Level.DEBUG;
+            default -> Level.INFO;
+        };
+    }
+}
