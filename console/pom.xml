@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>log-format</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,7 @@
     <module>event-contracts</module>
     <module>files</module>
     <module>kafka-access</module>
+    <module>log-format</module>
     <module>listeners</module>
     <module>message-type</module>
     <module>outbox</module>

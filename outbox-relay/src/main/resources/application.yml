@@ -1,6 +1,8 @@
 spring:
   application:
     name: outbox-relay
+  config:
+    import: classpath:highwater-log.properties
   threads:
     virtual:
       enabled: true
@@ -41,8 +43,6 @@ highwater:
       sagas: {database: sagas, built-in: true}
       notifications: {database: notifications, built-in: true}
 logging:
-  pattern:
-    console: "%d{HH:mm:ss.SSS} %-5level outbox-relay [%X{traceId}] [%X{orderId}] %logger{0} %msg %kvp%n%wEx"
   level:
     # The relay logs its own life cycle. Debezium and the Kafka clients log only problems.
     io.debezium: warn

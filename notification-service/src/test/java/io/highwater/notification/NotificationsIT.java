@@ -529,8 +529,8 @@ class NotificationsIT {
         awaitAll(order, 2, "SENT");
 
         assertThat(output.getOut().lines().filter(line -> line.contains("[" + order + "]")))
-                .anyMatch(line -> line.contains("[" + traceId + "]") && line.contains("would have sent"))
-                .anyMatch(line -> line.contains("[" + traceId + "]") && line.contains("delivery is SENT"));
+                .anyMatch(line -> line.contains("[" + traceId + "]") && line.contains("push to " + user))
+                .anyMatch(line -> line.contains("[" + traceId + "]") && line.contains("e-mail to " + user));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.testing.TestDatabase;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -341,6 +342,7 @@ class OrdersApiIT {
         "/orders?limit=many,                           400",
         "/orders?limit=101,                            400",
         "/orders?status=LOST,                          400",
+        "/orders?shortId=12345g,                       400",
         "/orders?cursor=x,                             400",
         "/orders?userId=a(b),                          400",
         "/nowhere,                                     404",
@@ -390,6 +392,21 @@ class OrdersApiIT {
         assertThat(second.findValuesAsString("orderId")).containsExactly(ids.get(0));
         assertThat(json(get("/orders?status=CONFIRMED&userId=carol")).findValuesAsString("orderId"))
                 .containsExactly(ids.get(2));
+    }
+
+    @Test
+    void anOrderIsFoundByTheEndOfItsIdAmongThoseOfItsUser() {
+        var id = json(post(orderOf("alice"))).get("orderId").asString();
+        post(orderOf("alice"));
+        var search = "/orders?shortId=" + id.substring(30).toUpperCase(Locale.ROOT);
+
+        assertThat(json(get(search)).findValuesAsString("orderId"))
+                .contains(id)
+                .allMatch(found -> found.endsWith(id.substring(30)));
+        assertThat(json(get(search + "&userId=bob")).findValuesAsString("orderId"))
+                .doesNotContain(id);
+        assertThat(json(get(search + "&status=SHIPPED")).findValuesAsString("orderId"))
+                .doesNotContain(id);
     }
 
     @Test

@@ -129,7 +129,7 @@ public final class Audit {
         for (var field : note.entrySet()) {
             line = line.addKeyValue(field.getKey(), field.getValue());
         }
-        line.log("{}", entry.action);
+        line.log("{}, by {} ({}): {} {}", entry.action, entry.who, entry.reason, entry.outcome, entry.detail);
         note.put("action", entry.action);
         var record = new ProducerRecord<>(
                 TOPIC,
@@ -151,7 +151,7 @@ public final class Audit {
             } else {
                 LOG.atWarn()
                         .addKeyValue("error", e.getMessage())
-                        .log("an action is in this log only, not in {}", TOPIC);
+                        .log("an action is in this log only, not in {}: {}", TOPIC, e.getMessage());
             }
             return false;
         }

@@ -48,6 +48,18 @@ public final class HealthChecks {
         }
     }
 
+    /// Whether the process says that all is well. That needs no token.
+    boolean isUp(String process) {
+        try {
+            return ask(patient, Operator.of(null), process, "")
+                    .path("status")
+                    .asString()
+                    .equals("UP");
+        } catch (RestClientException | ProblemException _) {
+            return false;
+        }
+    }
+
     private boolean isAlive(Operator operator, String process) {
         try {
             ask(impatient, operator, process, "/liveness");

@@ -48,8 +48,8 @@ public record Order(
         return Set.of("PENDING", "CONFIRMED", "RETURNING").contains(status);
     }
 
-    /// The random end of the id. Its beginning is a time, which neighbours share.
+    /// The random end of the id, as in the log. Its beginning is a time, which neighbours share.
     public String shortId() {
-        return orderId.toString().substring(28);
+        return orderId.toString().substring(30);
     }
 }

@@ -32,6 +32,11 @@ public interface Orders {
     @GetExchange
     Page inStatus(Operator operator, @RequestParam String status, @RequestParam String cursor, @RequestParam int limit);
 
+    /// @param shortId see [Order#shortId]
+    @GetExchange
+    Page byShortId(
+            Operator operator, @RequestParam String shortId, @RequestParam String cursor, @RequestParam int limit);
+
     @GetExchange("/{id}")
     Order get(Operator operator, @PathVariable UUID id);
 

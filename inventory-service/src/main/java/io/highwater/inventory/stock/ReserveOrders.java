@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -76,7 +77,7 @@ public class ReserveOrders {
         }
         change(items, demand.quantities(), Stock::reserve);
         add(sagaId, orderId, State.RESERVED, demand.quantities());
-        AfterCommit.run(() -> LOG.atInfo().log("stock reserved"));
+        tell("reserved", demand.quantities());
         return new StockReserved(sagaId, orderId);
     }
 
@@ -86,7 +87,11 @@ public class ReserveOrders {
                 .addKeyValue("sku", shortage.sku())
                 .addKeyValue("requested", shortage.requested())
                 .addKeyValue("available", shortage.available())
-                .log("stock rejected"));
+                .log(
+                        "out of stock: {} {} needed, {} available",
+                        shortage.requested(),
+                        shortage.sku(),
+                        shortage.available()));
         return new StockRejected(sagaId, orderId, shortage.sku(), shortage.requested(), shortage.available());
     }
 
@@ -110,7 +115,7 @@ public class ReserveOrders {
         switch (reservation.state()) {
             case RESERVED -> {
                 change(reservation, State.RELEASED, Stock::release);
-                AfterCommit.run(() -> LOG.atInfo().log("stock released"));
+                tell("released", reservation.quantities());
             }
             case REJECTED, RELEASED -> LOG.atDebug().log("nothing to release");
             case SHIPPED, RETURNED ->
@@ -132,7 +137,7 @@ public class ReserveOrders {
 
     private void letGo(Reservation reservation) {
         change(reservation, State.SHIPPED, Stock::ship);
-        AfterCommit.run(() -> LOG.atInfo().log("stock shipped"));
+        tell("shipped", reservation.quantities());
     }
 
     /// The customer sent the order back: it can be sold again.
@@ -161,7 +166,7 @@ public class ReserveOrders {
 
     private void putBack(Reservation reservation) {
         change(reservation, State.RETURNED, Stock::takeBack);
-        AfterCommit.run(() -> LOG.atInfo().log("stock returned"));
+        tell("took back", reservation.quantities());
     }
 
     private void add(UUID sagaId, UUID orderId, State state, Map<String, Integer> quantities) {
@@ -179,6 +184,13 @@ public class ReserveOrders {
             change.accept(stock, quantities.getOrDefault(stock.sku(), 0));
             announce(stock);
         }
+    }
+
+    private static void tell(String what, Map<String, Integer> quantities) {
+        var pieces = quantities.entrySet().stream()
+                .map(item -> item.getValue() + " " + item.getKey())
+                .collect(Collectors.joining(", "));
+        AfterCommit.run(() -> LOG.info("{} {}", what, pieces));
     }
 
     private void announce(Stock stock) {

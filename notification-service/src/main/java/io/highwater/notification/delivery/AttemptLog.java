@@ -1,12 +1,15 @@
 package io.highwater.notification.delivery;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
 import org.springframework.stereotype.Component;
 
 /// Tells what came of each attempt, in the log and in the counter `notification.attempts`.
@@ -30,7 +33,9 @@ class AttemptLog {
             LOG.atWarn()
                     .addKeyValue("deliveryId", leased.getId())
                     .setCause(e.getCause())
-                    .log("no outcome was stored; the attempt will count as cut off");
+                    .log(
+                            "{}: no outcome was stored; the attempt will count as cut off",
+                            leased.notice().inWords());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -38,25 +43,50 @@ class AttemptLog {
 
     private void tell(Delivery leased, Optional<Delivery> stored) {
         if (stored.isEmpty()) {
-            tell(leased, "LEASE_LOST", "", leased.status());
+            count(leased, "LEASE_LOST", Level.WARN)
+                    .log(
+                            "{}: the outcome came after the end of the lease",
+                            leased.notice().inWords());
         } else if (stored.get().attempts() > leased.attempts()) {
-            var attempt = stored.get().history().getLast();
-            tell(leased, attempt.outcome().name(), attempt.cause(), stored.get().status());
+            var delivery = stored.get();
+            var attempt = delivery.history().getLast();
+            count(leased, attempt.outcome().name(), delivery.status() == DeliveryStatus.SENT ? Level.INFO : Level.WARN)
+                    .addKeyValue("cause", attempt.cause())
+                    .addKeyValue("status", delivery.status())
+                    .log(() -> lastAttempt(delivery));
         }
     }
 
-    private void tell(Delivery leased, String outcome, String cause, DeliveryStatus status) {
+    /// Returns the attempt's line, still without its message. Order and user are in the [DeliveryScope].
+    private LoggingEventBuilder count(Delivery leased, String outcome, Level level) {
         var notice = leased.notice();
         meters.counter("notification.attempts", "channel", notice.channel().name(), "outcome", outcome)
                 .increment();
-        LOG.atLevel(status == DeliveryStatus.SENT ? Level.INFO : Level.WARN)
-                .addKeyValue("userId", notice.userId())
+        return LOG.atLevel(level)
                 .addKeyValue("deliveryId", leased.getId())
                 .addKeyValue("channel", notice.channel())
                 .addKeyValue("event", notice.eventType())
                 .addKeyValue("attempt", leased.attempts() + 1)
-                .addKeyValue("outcome", outcome)
-                .addKeyValue("cause", cause)
-                .log("delivery is {}", status);
+                .addKeyValue("outcome", outcome);
+    }
+
+    /// What came of it, and what follows.
+    static String lastAttempt(Delivery delivery) {
+        var attempt = delivery.history().getLast();
+        var message = "%s: \"%s\""
+                .formatted(delivery.notice().inWords(), delivery.notice().text().subject());
+        var failed = "%s %s (%s), ".formatted(message, delivery.inDoubt() ? "is in doubt" : "failed", attempt.cause());
+        return switch (delivery.status()) {
+            case SENT -> attempt.number() == 1 ? message : message + " delivered at attempt " + attempt.number();
+            case DEAD_LETTERED -> failed + "dead-lettered, " + nextTry(delivery, attempt);
+            case PENDING, RETRYING -> failed + nextTry(delivery, attempt);
+            case PARKED -> failed + "parked for an operator";
+            case UNDELIVERABLE -> failed + "undeliverable";
+        };
+    }
+
+    private static String nextTry(Delivery delivery, Attempt last) {
+        var wait = Duration.between(last.at(), delivery.dueAt());
+        return String.format(Locale.ROOT, "next try in %.1f s", wait.toMillis() / 1e3);
     }
 }

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,11 +38,18 @@ class HearReport implements DeliveryReports {
                 if (delivery.status() != before) {
                     consequences.of(delivery);
                 }
-                AfterCommit.run(() -> LOG.atInfo()
-                        .addKeyValue("deliveryId", deliveryId)
-                        .addKeyValue("result", result)
-                        .log("after a report of its provider, delivery is {}", delivery.status()));
+                tell(delivery, result);
             }
+        }
+    }
+
+    private static void tell(Delivery delivery, SendResult result) {
+        var news = AttemptLog.lastAttempt(delivery);
+        try (var _ = MDC.putCloseable("orderId", delivery.notice().orderId().toString())) {
+            AfterCommit.run(() -> LOG.atInfo()
+                    .addKeyValue("deliveryId", delivery.getId())
+                    .addKeyValue("result", result)
+                    .log("the provider reports: {}", news));
         }
     }
 }

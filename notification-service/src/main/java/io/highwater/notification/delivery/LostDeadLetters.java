@@ -33,7 +33,9 @@ class LostDeadLetters {
             var now = clock.instant();
             var taken = deliveries.takeUpAllDueBefore(now.minus(settings.lostAfter()), now);
             if (taken > 0) {
-                LOG.atWarn().addKeyValue("deliveries", taken).log("took up deliveries whose dead letter did not come");
+                LOG.atWarn()
+                        .addKeyValue("deliveries", taken)
+                        .log("took up {} deliveries whose dead letter did not come", taken);
             }
         } catch (RuntimeException e) {
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {

@@ -35,7 +35,17 @@ public record Notice(
         return new Notice(eventId, eventType, orderId, userId, other, itsAddress, text, traceparent, now);
     }
 
-    /// Without address and text, which must not reach a log.
+    /// For the log: `e-mail to carol`.
+    String inWords() {
+        var kind = switch (channel) {
+            case PUSH -> "push";
+            case SMS -> "SMS";
+            case EMAIL -> "e-mail";
+        };
+        return kind + " to " + userId;
+    }
+
+    /// Without address and body, which must not reach a log.
     @Override
     public String toString() {
         return "Notice[%s %s %s]".formatted(eventId, eventType, channel);

@@ -5,6 +5,7 @@ import io.highwater.notification.channel.Channel;
 import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.notification.template.Templates;
 import io.highwater.notification.template.Text;
+import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.TraceContext;
@@ -61,11 +62,9 @@ public class NotifyUser {
             }
             publisher.publishEvent(new DeliveryDue());
         }
-        LOG.atInfo()
-                .addKeyValue("userId", event.userId())
-                .addKeyValue("event", envelope.type())
-                .addKeyValue("channels", channels)
-                .log("to be notified");
+        if (channels.isEmpty()) {
+            AfterCommit.run(() -> LOG.info("{} has no channel for {}", event.userId(), envelope.type()));
+        }
     }
 
     private Notice notice(OrderEvent event, Envelope envelope, Channel channel, String address, Text text) {

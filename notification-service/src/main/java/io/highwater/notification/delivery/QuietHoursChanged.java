@@ -32,7 +32,10 @@ class QuietHoursChanged {
             LOG.atWarn()
                     .addKeyValue("userId", change.userId())
                     .addKeyValue("error", e.getMessage())
-                    .log("deliveries leave at the end of the former quiet hours");
+                    .log(
+                            "deliveries to {} leave at the end of the former quiet hours: {}",
+                            change.userId(),
+                            e.getMessage());
         }
     }
 }

@@ -58,7 +58,10 @@ public class RedriveDeadLetters {
                     .addKeyValue("redriveId", order.redriveId())
                     .addKeyValue("operator", order.operator())
                     .addKeyValue("deliveries", outcome.deliveries().size())
-                    .log("dead letters are redriven");
+                    .log(
+                            "{} redrives {} dead letters",
+                            order.operator(),
+                            outcome.deliveries().size());
         }
         return outcome;
     }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.stereotype.Service;
 
 /// Use case: one attempt of a leased delivery. The provider is called outside of any transaction.
@@ -46,14 +47,15 @@ class SendDelivery {
         }
         var quietUntil = preferences.of(leased.notice().userId()).quietUntil(clock.instant());
         if (quietUntil.isPresent()) {
-            return putOff(leased, quietUntil.get(), "quiet hours");
+            return putOff(leased, quietUntil.get(), "quiet hours", Level.INFO);
         }
         return switch (providers.send(channel, message(leased), leased.inDoubt())) {
             case Call.Answered(SendResult result) -> {
                 var now = clock.instant();
                 yield delivery -> delivery.on(result, now, retries);
             }
-            case Call.Held(String cause) -> putOff(leased, clock.instant().plus(settings.hold()), cause);
+            // This repeats for as long as the provider is guarded.
+            case Call.Held(String cause) -> putOff(leased, clock.instant().plus(settings.hold()), cause, Level.DEBUG);
         };
     }
 
@@ -69,12 +71,12 @@ class SendDelivery {
     }
 
     /// The attempt was not made and does not count.
-    private static Consumer<Delivery> putOff(Delivery leased, Instant dueAt, String cause) {
-        LOG.atDebug()
+    private static Consumer<Delivery> putOff(Delivery leased, Instant dueAt, String cause, Level level) {
+        LOG.atLevel(level)
                 .addKeyValue("deliveryId", leased.getId())
                 .addKeyValue("cause", cause)
                 .addKeyValue("dueAt", dueAt)
-                .log("put off");
+                .log("{} waits until {}: {}", leased.notice().inWords(), dueAt, cause);
         return delivery -> delivery.putOff(dueAt);
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.notification.delivery;
 
 import io.highwater.contracts.notifications.DeliveryFailed;
+import io.highwater.outbox.AfterCommit;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,14 +23,17 @@ public class TakeUpDeadLetter {
     /// others, so the dead letter may be here first: reading for update waits for its transaction.
     @Transactional
     public void handle(DeliveryFailed failed) {
-        var taken = deliveries.findForUpdate(new UUID[] {failed.deliveryId()}).stream()
-                .anyMatch(delivery -> delivery.takeUp(failed.notBefore()));
-        LOG.atInfo()
-                .addKeyValue("userId", failed.userId())
-                .addKeyValue("deliveryId", failed.deliveryId())
-                .addKeyValue("channel", failed.channel())
-                .addKeyValue("attempt", failed.attempt())
-                .addKeyValue("cause", failed.cause())
-                .log(taken ? "dead letter taken up" : "dead letter is no longer open");
+        for (var delivery : deliveries.findForUpdate(new UUID[] {failed.deliveryId()})) {
+            var fate = delivery.takeUp(failed.notBefore())
+                    ? "taken from the dead letter queue"
+                    : "is no open dead letter any more";
+            AfterCommit.run(() -> LOG.atInfo()
+                    .addKeyValue("userId", failed.userId())
+                    .addKeyValue("deliveryId", failed.deliveryId())
+                    .addKeyValue("channel", failed.channel())
+                    .addKeyValue("attempt", failed.attempt())
+                    .addKeyValue("cause", failed.cause())
+                    .log("{} {}", delivery.notice().inWords(), fate));
+        }
     }
 }

@@ -33,6 +33,16 @@ class DeliveryTest {
     }
 
     @Test
+    void theLogSaysWhatFollowsAFailedAttempt() {
+        var slowDown = new SendResult.Retryable("busy", Optional.of(Duration.ofSeconds(20)), Duration.ZERO);
+
+        assertThat(AttemptLog.lastAttempt(on(pending(), slowDown)))
+                .containsPattern("failed .busy., dead-lettered, next try in 2\\d\\.\\d s$");
+        assertThat(AttemptLog.lastAttempt(on(retrying(1), SILENT))).contains("is in doubt (silent), next try in");
+        assertThat(AttemptLog.lastAttempt(on(retrying(2), BUSY))).endsWith("failed (busy), parked for an operator");
+    }
+
+    @Test
     void whatTheProviderRefusesForGoodIsNotTriedAgain() {
         var refused = on(pending(), new SendResult.Permanent("no such number"));
 

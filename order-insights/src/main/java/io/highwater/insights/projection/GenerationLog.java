@@ -81,7 +81,7 @@ final class GenerationLog implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("topic", TOPIC)
                     .addKeyValue("offset", record.offset())
-                    .log("skipped a foreign record");
+                    .log("skipped a foreign record at offset {} of {}", record.offset(), TOPIC);
         }
     }
 

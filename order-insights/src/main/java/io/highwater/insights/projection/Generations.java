@@ -131,7 +131,7 @@ final class Generations implements AutoCloseable {
         LOG.atInfo()
                 .addKeyValue("generation", number)
                 .addKeyValue("partitions", partitions)
-                .log("reading the log from its beginning");
+                .log("generation {} reads the log from its beginning", number);
     }
 
     private List<Generation> wanted() {

@@ -51,7 +51,7 @@ final class StateFolder implements AutoCloseable {
         try (var others = Files.newDirectoryStream(root, folder -> Files.isDirectory(folder) && !folder.equals(own))) {
             others.forEach(other -> LOG.atWarn()
                     .addKeyValue("folder", other)
-                    .log("state of another version or cluster is not used, and can be deleted"));
+                    .log("{} is state of another version or cluster, and can be deleted", other));
         }
         return own;
     }

@@ -58,7 +58,7 @@ public class ChangeOrder {
             case Transition.Changed(Change change) -> {
                 announce(order, change);
                 AfterCommit.run(() ->
-                        LOG.atInfo().addKeyValue("status", change.status()).log("order changed"));
+                        LOG.atInfo().addKeyValue("status", change.status()).log("order is {}", change.status()));
             }
             case Transition.Repeated(Change change) -> announce(order, change);
             case Transition.Refused(String why) -> throw new OrderChangeRefusedException(why);

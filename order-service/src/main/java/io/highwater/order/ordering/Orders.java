@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.repository.Lock;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
@@ -34,6 +35,10 @@ public interface Orders extends Repository<Order, UUID> {
     /// As [#findByIdLessThanOrderByIdDesc], in one status.
     @Query("SELECT o FROM Order o WHERE o.state.status = :status AND o.id < :before ORDER BY o.id DESC")
     List<Order> findInStatus(OrderStatus status, UUID before, Limit limit);
+
+    /// As [#findByIdLessThanOrderByIdDesc], those whose id ends with these six characters: one order in 16 million.
+    @NativeQuery("SELECT * FROM orders WHERE right(CAST(id AS text), 6) = :shortId AND id < :before ORDER BY id DESC")
+    List<Order> findByShortId(String shortId, UUID before);
 
     /// As [#findInStatus], of one customer.
     @Query("""

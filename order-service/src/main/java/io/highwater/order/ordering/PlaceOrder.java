@@ -2,9 +2,11 @@ package io.highwater.order.ordering;
 
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.UuidV7;
+import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,8 +46,13 @@ public class PlaceOrder {
         var order = Order.place(id, userId, lines, clock.instant(), UuidV7.next(clock));
         orders.save(order);
         announcements.announce(order.latestChange().eventId(), order.eventOf(order.latestChange()));
-        AfterCommit.run(() -> LOG.atInfo().addKeyValue("orderId", id).log("order placed"));
+        AfterCommit.run(() ->
+                LOG.info("{} orders {} for {}", userId, inWords(items), BigDecimal.valueOf(order.totalCents(), 2)));
         return new Placement.Placed(order);
+    }
+
+    private static String inWords(List<Item> items) {
+        return items.stream().map(item -> item.quantity() + " " + item.sku()).collect(Collectors.joining(", "));
     }
 
     /// Pieces of one item, not yet priced.

@@ -35,7 +35,7 @@ public class ServeCustomer {
             if (answer instanceof Answer.Accepted) {
                 var request = order.cancelled().orElseThrow();
                 announcements.announce(request.eventId(), order.eventOf(request));
-                AfterCommit.run(() -> LOG.atInfo().addKeyValue("orderId", id).log("cancellation requested"));
+                AfterCommit.run(() -> LOG.info("{} asks to cancel the order", order.userId()));
             }
             return answer;
         });
@@ -51,7 +51,7 @@ public class ServeCustomer {
             if (answer instanceof Answer.Accepted) {
                 var change = order.latestChange();
                 announcements.announce(change.eventId(), order.eventOf(change));
-                AfterCommit.run(() -> LOG.atInfo().addKeyValue("orderId", id).log("return requested"));
+                AfterCommit.run(() -> LOG.info("{} asks to return the order", order.userId()));
             }
             return answer;
         });

@@ -29,7 +29,12 @@ final class RowLog {
                 .addKeyValue("id", refusal.columns().get("id"))
                 .addKeyValue("topic", refusal.columns().get("topic"))
                 .addKeyValue("type", refusal.columns().get("type"))
-                .log("an outbox row cannot be sent and goes to quarantine");
+                .log(
+                        "the outbox row {} cannot be sent to {} and goes to quarantine: {}, {}",
+                        refusal.columns().get("id"),
+                        refusal.columns().get("topic"),
+                        refusal.reason(),
+                        refusal.detail());
     }
 
     /// One row must not hold up all others.
@@ -37,6 +42,9 @@ final class RowLog {
         LOG.atError()
                 .addKeyValue("id", refusal.columns().get("id"))
                 .addKeyValue("error", cause)
-                .log("the quarantine refused the row as well; it is left in its outbox table");
+                .log(
+                        "the quarantine refused the row {} as well; it is left in its outbox table: {}",
+                        refusal.columns().get("id"),
+                        cause);
     }
 }

@@ -141,7 +141,11 @@ public class Quarantine implements SmartLifecycle {
                 .addKeyValue("id", decision.id())
                 .addKeyValue("action", decision.action())
                 .addKeyValue("operator", decision.operator())
-                .log("a quarantined row is settled");
+                .log(
+                        "the quarantined row {} is settled by {}: {}",
+                        decision.id(),
+                        decision.operator(),
+                        decision.action());
         return new Answer.Decided(decision);
     }
 

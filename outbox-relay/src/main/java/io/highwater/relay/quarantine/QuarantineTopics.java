@@ -118,7 +118,7 @@ final class QuarantineTopics implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("topic", record.topic())
                     .addKeyValue("offset", record.offset())
-                    .log("a record that is no decision is skipped");
+                    .log("offset {} of {} is no decision, and is skipped", record.offset(), record.topic());
         }
     }
 

@@ -68,7 +68,11 @@ public final class DurableOffsets extends MemoryOffsetBackingStore {
             LOG.atWarn()
                     .addKeyValue("error", failed.getMessage())
                     .addKeyValue("cause", failed.getCause())
-                    .log("PostgreSQL keeps its log until a retry succeeds, and a crash repeats the rows since then");
+                    .log(
+                            "{} ({}); PostgreSQL keeps its log until a retry succeeds, and a crash repeats the rows"
+                                    + " since then",
+                            failed.getMessage(),
+                            String.valueOf(failed.getCause()));
         }
     }
 

@@ -123,7 +123,7 @@ final class EngineRun {
                 LOG.atWarn()
                         .addKeyValue("source", source.name())
                         .addKeyValue("error", failed)
-                        .log("the engine did not close cleanly");
+                        .log("{}: the engine did not close cleanly: {}", source.name(), failed.toString());
                 return;
             }
             try {

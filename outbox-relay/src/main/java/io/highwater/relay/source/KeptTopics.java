@@ -75,8 +75,11 @@ public final class KeptTopics {
             LOG.atWarn()
                     .addKeyValue("topic", topic)
                     .addKeyValue("error", failed.getCause())
-                    .log("the records of this topic may expire before an operator sees them; set retention.ms=-1 on"
-                            + " it");
+                    .log(
+                            "the records of {} may expire before an operator sees them; set retention.ms=-1 on"
+                                    + " it: {}",
+                            topic,
+                            String.valueOf(failed.getCause()));
         }
     }
 }

@@ -123,7 +123,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
                                 .formatted(reason),
                         failed);
             }
-            LOG.atInfo().addKeyValue("source", source.name()).log("sends at least once: {}", reason);
+            LOG.atInfo().addKeyValue("source", source.name()).log("{}: sends at least once: {}", source.name(), reason);
             return Optional.empty();
         } catch (InterruptedException stopped) {
             throw new InterruptException(stopped);

@@ -42,7 +42,10 @@ record PositionFile(Path path) {
             LOG.atWarn()
                     .addKeyValue("file", path)
                     .addKeyValue("error", unreadable)
-                    .log("the position file is unreadable; the retained rows are read again from the start");
+                    .log(
+                            "the position file {} is unreadable; the retained rows are read again from the start: {}",
+                            path,
+                            unreadable.toString());
             return Optional.empty();
         }
     }

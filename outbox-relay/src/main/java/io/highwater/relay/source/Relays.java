@@ -32,7 +32,7 @@ public class Relays implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        LOG.atInfo().addKeyValue("sources", names()).log("relay starting");
+        LOG.atInfo().addKeyValue("sources", names()).log("relay starting for {}", String.join(", ", names()));
         relays.values().forEach(SourceRelay::begin);
     }
 

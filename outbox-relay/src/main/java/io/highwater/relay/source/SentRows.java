@@ -90,6 +90,6 @@ final class SentRows {
         LOG.atWarn()
                 .addKeyValue("source", source.name())
                 .addKeyValue("topic", topic)
-                .log("the heal may send rows a second time: {}", why);
+                .log("{}: the heal may send rows a second time to {}: {}", source.name(), topic, why);
     }
 }

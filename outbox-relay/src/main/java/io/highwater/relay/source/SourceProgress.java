@@ -107,7 +107,7 @@ final class SourceProgress implements ForwardingListener {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
                     .addKeyValue("error", obstacle.what())
-                    .log("delivery is blocked");
+                    .log("{}: delivery is blocked: {}", source.name(), obstacle.what());
         }
         waiting = obstacle;
     }
@@ -115,7 +115,7 @@ final class SourceProgress implements ForwardingListener {
     @Override
     public void resumes() {
         if (waiting != null) {
-            LOG.atInfo().addKeyValue("source", source.name()).log("delivery resumed");
+            LOG.atInfo().addKeyValue("source", source.name()).log("{}: delivery resumed", source.name());
             waiting = null;
         }
     }
@@ -135,7 +135,7 @@ final class SourceProgress implements ForwardingListener {
         LOG.atWarn()
                 .addKeyValue("source", source.name())
                 .addKeyValue("slot", source.slot())
-                .log("{}; the rows that may be missing are read from the table", gap.text());
+                .log("{}: {}; the rows that may be missing are read from the table", source.name(), gap.text());
     }
 
     long heals() {

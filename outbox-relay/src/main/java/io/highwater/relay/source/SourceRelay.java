@@ -219,7 +219,10 @@ final class SourceRelay {
             noteTransition(before, state);
             effects.forEach(this::perform);
         } catch (RuntimeException | LinkageError fault) {
-            LOG.atError().addKeyValue("source", source.name()).setCause(fault).log("the source's event loop failed");
+            LOG.atError()
+                    .addKeyValue("source", source.name())
+                    .setCause(fault)
+                    .log("{}: the event loop failed", source.name());
         }
     }
 
@@ -268,7 +271,11 @@ final class SourceRelay {
                     .addKeyValue("source", source.name())
                     .addKeyValue("slot", source.slot())
                     .addKeyValue("error", SourceDatabase.firstLine(failed))
-                    .log("standby servers keep no copy of the slot; after a failover the retained rows are sent again");
+                    .log(
+                            "standby servers keep no copy of the slot {}; after a failover the retained rows are sent"
+                                    + " again: {}",
+                            source.slot(),
+                            SourceDatabase.firstLine(failed));
         }
     }
 
@@ -395,7 +402,7 @@ final class SourceRelay {
         LOG.atInfo()
                 .addKeyValue("source", source.name())
                 .addKeyValue("slot", source.slot())
-                .log(message);
+                .log("{}: {}", source.name(), message);
     }
 
     private void warn(String error, String message) {
@@ -404,7 +411,7 @@ final class SourceRelay {
         LOG.atWarn()
                 .addKeyValue("source", source.name())
                 .addKeyValue("error", error)
-                .log(message);
+                .log("{}: {}: {}", source.name(), message, error);
     }
 
     private void lookAtDatabase() {

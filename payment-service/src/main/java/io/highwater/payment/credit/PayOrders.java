@@ -13,6 +13,7 @@ import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.payment.credit.Payment.State;
+import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
@@ -77,22 +78,23 @@ public class PayOrders {
         add(sagaId, orderId, userId, amountCents, State.AUTHORIZED);
         credit.authorize(amountCents);
         announce(credit);
-        AfterCommit.run(
-                () -> LOG.atInfo().addKeyValue("amountCents", amountCents).log("payment authorized"));
+        tell("authorized", amountCents);
         return new PaymentAuthorized(sagaId, orderId, amountCents);
     }
 
     private PaymentReply decline(UUID sagaId, UUID orderId, Credit credit, long amountCents) {
         add(sagaId, orderId, credit.userId(), amountCents, State.DECLINED);
+        // A later order of the same batch may change the credit before the line is written.
+        var availableCents = credit.availableCents();
         AfterCommit.run(() -> LOG.atInfo()
                 .addKeyValue("amountCents", amountCents)
-                .addKeyValue("availableCents", credit.availableCents())
-                .log("payment declined"));
+                .addKeyValue("availableCents", availableCents)
+                .log("declined: {} needed, {} available", money(amountCents), money(availableCents)));
         return new PaymentDeclined(
                 sagaId,
                 orderId,
                 "CREDIT_EXCEEDED",
-                "%s cents are needed, %s are available".formatted(amountCents, credit.availableCents()));
+                "%s cents are needed, %s are available".formatted(amountCents, availableCents));
     }
 
     /// Takes what is held. Without a hold there is nothing to take.
@@ -109,8 +111,7 @@ public class PayOrders {
         }
         var payment = held.get();
         change(payment, State.CAPTURED, Credit::capture);
-        AfterCommit.run(() ->
-                LOG.atInfo().addKeyValue("amountCents", payment.amountCents()).log("payment captured"));
+        tell("captured", payment.amountCents());
         return new PaymentCaptured(sagaId, orderId, payment.amountCents());
     }
 
@@ -134,9 +135,7 @@ public class PayOrders {
         switch (payment.state()) {
             case AUTHORIZED -> {
                 change(payment, State.VOIDED, Credit::release);
-                AfterCommit.run(() -> LOG.atInfo()
-                        .addKeyValue("amountCents", payment.amountCents())
-                        .log("payment voided"));
+                tell("voided", payment.amountCents());
             }
             case DECLINED, VOIDED -> LOG.atDebug().log("nothing to void");
             case CAPTURED, REFUNDED ->
@@ -158,8 +157,7 @@ public class PayOrders {
         }
         var payment = taken.get();
         change(payment, State.REFUNDED, Credit::refund);
-        AfterCommit.run(() ->
-                LOG.atInfo().addKeyValue("amountCents", payment.amountCents()).log("payment refunded"));
+        tell("refunded", payment.amountCents());
         return new PaymentRefunded(sagaId, orderId, payment.amountCents());
     }
 
@@ -172,6 +170,15 @@ public class PayOrders {
         change.accept(credit, payment.amountCents());
         payment.become(next, clock.instant());
         announce(credit);
+    }
+
+    private static void tell(String what, long amountCents) {
+        AfterCommit.run(
+                () -> LOG.atInfo().addKeyValue("amountCents", amountCents).log("{} {}", what, money(amountCents)));
+    }
+
+    private static BigDecimal money(long cents) {
+        return BigDecimal.valueOf(cents, 2);
     }
 
     private void announce(Credit credit) {

@@ -44,7 +44,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
         var consumers = new ArrayList<Box>();
         var edges = new ArrayList<Edge>();
         for (String topic : Topology.TOPICS) {
-            topics.put(topic, new Box(stations.topic(topic), 646, TOP + ROW * topics.size(), 160, ""));
+            topics.put(topic, new Box(stations.topic(topic), 630, TOP + ROW * topics.size(), 180, ""));
         }
         for (var outbox : Topology.OUTBOXES) {
             int y = TOP + WIDE_ROW * services.size();
@@ -59,7 +59,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
         }
         for (var subscription : Topology.SUBSCRIPTIONS) {
             var box = new Box(
-                    stations.consumer(subscription), 975, TOP + ROW * consumers.size(), 224, subscription.topic());
+                    stations.consumer(subscription), 947, TOP + ROW * consumers.size(), 252, subscription.topic());
             consumers.add(box);
             edges.add(edge(Objects.requireNonNull(topics.get(subscription.topic())), box, box));
         }

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// Finds orders by the id of an order, a user, a saga or a trace. A user's id can look like any of the others.
+/// Finds orders by the id or short id of an order, or the id of a user, a saga or a trace. A user's id can look like
+/// any of the others.
 @Component
 final class Search {
     private static final int PAGE = 20;
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern SHORT_ID = Pattern.compile("\\p{XDigit}{6}");
     private static final Pattern TRACE =
             Pattern.compile("(?:00-)?(\\p{XDigit}{32})(?:-\\p{XDigit}{16}-\\p{XDigit}{2})?");
 
@@ -42,6 +44,10 @@ final class Search {
         Result ofUser = ofUser(operator, text, cursor);
         if (!ofUser.orders.isEmpty()) {
             return ofUser;
+        }
+        if (SHORT_ID.matcher(text).matches()) {
+            Orders.Page page = orders.byShortId(operator, text, cursor, PAGE);
+            return new Result(page.orders(), page.nextCursor(), false);
         }
         var trace = TRACE.matcher(text.toLowerCase(Locale.ROOT));
         if (trace.matches()) {

@@ -4,6 +4,7 @@ import io.highwater.kafka.AccessSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -17,14 +18,16 @@ import org.springframework.core.io.support.ResourcePropertySource;
 /// Settings that every service shares, below all others in precedence: a service's own configuration
 /// holds only what is particular to it. It has to name its `highwater.database`.
 public final class ServiceDefaults implements EnvironmentPostProcessor {
-    private static final String FILE = "highwater-service.properties";
+    private static final List<String> FILES = List.of("highwater-service.properties", "highwater-log.properties");
     private static final String ACCESS = "highwater.kafka";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         environment.getPropertySources().addLast(new MapPropertySource(ACCESS, kafkaAccess(environment)));
         try {
-            environment.getPropertySources().addLast(new ResourcePropertySource(new ClassPathResource(FILE)));
+            for (var file : FILES) {
+                environment.getPropertySources().addLast(new ResourcePropertySource(new ClassPathResource(file)));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -58,7 +58,7 @@ public class Problems extends ResponseEntityExceptionHandler {
                     declared.code(), declared.reason().isEmpty() ? null : declared.reason());
         }
         if (Failure.of(e) == Failure.INFRASTRUCTURE) {
-            LOG.atWarn().addKeyValue("error", e.getMessage()).log("could not answer a request");
+            LOG.atWarn().addKeyValue("error", e.getMessage()).log("could not answer a request: {}", e.getMessage());
             return ProblemDetail.forStatusAndDetail(
                     HttpStatus.SERVICE_UNAVAILABLE, "A dependency of this service is down; try again soon");
         }

@@ -92,7 +92,7 @@ public final class StandInProvider implements Provider {
 
     private void deliver(OutboundMessage message) {
         var first = sent.note(channel, message);
-        LOG.atInfo()
+        LOG.atDebug()
                 .addKeyValue("channel", channel)
                 .addKeyValue("deliveryId", message.deliveryId())
                 .addKeyValue("address", Masked.address(channel, message.address()))

@@ -38,7 +38,7 @@ class RedisConfiguration {
                 .getEventPublisher()
                 .onStateTransition(event -> LOG.atWarn()
                         .addKeyValue("transition", event.getStateTransition())
-                        .log("preference cache circuit breaker"));
+                        .log("circuit breaker of the preference cache: {}", event.getStateTransition()));
         return new RedisPreferenceCache(redis, json, circuitBreaker, settings);
     }
 

@@ -14,6 +14,7 @@ import jakarta.validation.Valid;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.validation.Errors;
@@ -52,7 +53,9 @@ class CustomerController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> cancel(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
-        return answer(id, customers.cancel(own(id), Wish.reasonOf(wish, errors)));
+        try (var _ = MDC.putCloseable("orderId", id.toString())) {
+            return answer(id, customers.cancel(own(id), Wish.reasonOf(wish, errors)));
+        }
     }
 
     /// Sends a shipped order back: its goods to the shelf, the money to the customer.
@@ -60,7 +63,9 @@ class CustomerController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> giveBack(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
-        return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish, errors)));
+        try (var _ = MDC.putCloseable("orderId", id.toString())) {
+            return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish, errors)));
+        }
     }
 
     private UUID own(UUID id) {

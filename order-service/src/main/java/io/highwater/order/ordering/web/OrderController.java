@@ -20,6 +20,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -46,6 +47,7 @@ class OrderController {
     private static final int MAX_LIMIT = 100;
     private static final String KEY_FORM = "^[\\x21-\\x7e]{1,200}$";
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile(KEY_FORM);
+    private static final String SHORT_ID_FORM = "^[0-9a-fA-F]{6}$";
 
     private final PlaceOrder placeOrder;
     private final Orders orders;
@@ -125,10 +127,13 @@ class OrderController {
     }
 
     /// Newest first. An operator who names no user gets the orders of all customers.
+    ///
+    /// @param shortId the end of an order's id, as the log shows it
     @GetMapping
     OrderPage list(
             @RequestParam(defaultValue = "") String userId,
             @RequestParam Optional<OrderStatus> status,
+            @RequestParam(defaultValue = "") @Schema(pattern = SHORT_ID_FORM) String shortId,
             @RequestParam(defaultValue = "20") @Between(min = 1, max = MAX_LIMIT) int limit,
             @RequestParam(defaultValue = "") String cursor) {
 
@@ -137,10 +142,24 @@ class OrderController {
         var before = Cursor.parse(cursor);
         var user = Caller.current()
                 .limit(Optional.of(userId).filter(id -> !id.isEmpty()).map(UserIds::validInQuery));
-        var found = newest(user, status, before, oneMore);
+        var found =
+                shortId.isEmpty() ? newest(user, status, before, oneMore) : byShortId(shortId, user, status, before);
         var page = found.stream().limit(limit).map(OrderResource::of).toList();
         var next = found.size() > limit ? Cursor.after(page.getLast().orderId()) : null;
         return new OrderPage(page, next);
+    }
+
+    private List<Order> byShortId(String shortId, Optional<String> user, Optional<OrderStatus> status, UUID before) {
+        if (!shortId.matches(SHORT_ID_FORM)) {
+            throw new RefusedRequestException(
+                    HttpStatus.BAD_REQUEST,
+                    new Violation("shortId", "must be the last 6 characters of an order's id", shortId));
+        }
+        return orders.findByShortId(shortId.toLowerCase(Locale.ROOT), before).stream()
+                .filter(order -> user.isEmpty() || user.get().equals(order.userId()))
+                .filter(order ->
+                        status.isEmpty() || status.get() == order.state().status())
+                .toList();
     }
 
     private List<Order> newest(Optional<String> user, Optional<OrderStatus> status, UUID before, Limit limit) {
