@@ -90,6 +90,9 @@ x-environment: &environment
   HIGHWATER_REST_ORIGINS:
   HIGHWATER_PUBLISHED_ADDRESS: ${HIGHWATER_LISTEN_ADDRESS}
   HIGHWATER_COMPILER: ${HIGHWATER_COMPILER}
+  # `full` adds traces and fields to each line; `ecs` as the structured format writes JSON. See docs/log.md.
+  HIGHWATER_LOG_FORMAT: ${HIGHWATER_LOG_FORMAT:-short}
+  LOGGING_STRUCTURED_FORMAT_CONSOLE:
   HIGHWATER_POSTGRES_HOST: postgres
   HIGHWATER_POSTGRES_PORT: "5432"
   HIGHWATER_REDIS_HOST: redis
@@ -108,6 +111,8 @@ services:
       - unix_socket_directories=/var/run/postgresql
     environment:
       POSTGRES_PASSWORD: ${HIGHWATER_POSTGRES_PASSWORD:-postgres}
+      # initdb's default, of which it otherwise warns. It holds inside the container; all others need a password.
+      POSTGRES_INITDB_ARGS: --auth=trust --no-instructions
     volumes:
       - postgres:/var/lib/postgresql
       - ./infrastructure/postgres/postgresql.conf:/etc/postgresql/postgresql.conf:ro
@@ -127,7 +132,13 @@ services:
 
   redis:
     image: redis:8
-    command: [redis-server, /usr/local/etc/redis/redis.conf, --protected-mode, "no", --include, "/secrets/*.conf"]
+    # Redis needs memory overcommit only to save, which it never does here. It has no setting against that warning.
+    command:
+      - bash
+      - -c
+      - >-
+        exec redis-server /usr/local/etc/redis/redis.conf --protected-mode no --include '/secrets/*.conf'
+        > >(grep --line-buffered -v 'Memory overcommit')
     # The owner of the secrets.
     user: "10001"
     depends_on: *after-secrets
@@ -231,6 +242,9 @@ services:
       HIGHWATER_CONSOLE_NOTIFICATION_DEAD_LETTER_WORKER: http://notification-dead-letter-worker:8080
       HIGHWATER_CONSOLE_OUTBOX_RELAY: http://outbox-relay:8080
       HIGHWATER_CONSOLE_ORDER_INSIGHTS: http://order-insights:8080
+      HIGHWATER_CONSOLE_GREETING: |
+        all healthy; the console is at http://localhost:${HIGHWATER_PORT_CONSOLE}; to place an order:
+        curl localhost:${HIGHWATER_PORT_ORDER_SERVICE}/orders -H 'Content-Type: application/json' -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'
     volumes: ["secrets-console:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_CONSOLE}:8080"]
 

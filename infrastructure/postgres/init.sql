@@ -1,6 +1,8 @@
 -- Run once as superuser on an empty server. Creates a database and an owner for each service, and the relay's role.
 -- Each password is the name of its role. A secured platform replaces them: see docs/security.md.
 CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay';
+-- PostgreSQL would log ten lines for each new stream. The relay gets the errors of its sessions, and logs them itself.
+ALTER ROLE relay SET log_min_messages = fatal;
 
 CREATE ROLE orders LOGIN PASSWORD 'orders';
 CREATE DATABASE orders OWNER orders;

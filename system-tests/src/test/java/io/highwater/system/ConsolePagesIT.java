@@ -101,6 +101,7 @@ class ConsolePagesIT {
 
         for (String id : List.of(
                 order,
+                order.substring(30),
                 "alice",
                 saga.path("sagaId").asString(),
                 saga.path("traceId").asString(),
@@ -167,6 +168,12 @@ class ConsolePagesIT {
         assertThat(page.locator("#stops")).containsText("Nothing stops the flow");
         page.getByText("Order a book").click();
         assertThat(page.locator("#source-orders .rate")).hasText(Pattern.compile("[1-9].*/s"));
+        assertThat(page.locator(".station .name").evaluateAll("""
+            names => names.filter(name => name.getBBox().width + 14 > name.previousElementSibling.getBBox().width)
+                .map(name => name.textContent)
+            """))
+                .as("names that do not fit their boxes")
+                .isEqualTo(List.of());
         browser.inspect(page, "map");
     }
 

@@ -1,6 +1,9 @@
 package io.highwater.system;
 
 import static io.highwater.system.TopicRecords.header;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +13,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DemoIT {
     /// This machine as well, but not where the processes listen.
     private static final String ANOTHER_ADDRESS = "127.0.0.2";
+
+    private static final Pattern ID = Pattern.compile("[\\p{XDigit}-]{36}");
+    private static final int NAME_WIDTH = 14;
 
     private final Platform platform = Platform.running();
     private final Shop shop = Shop.of(platform);
@@ -32,6 +40,52 @@ class DemoIT {
         assertThat(demo.output())
                 .contains("SHIPPED", "OUT_OF_STOCK", "CREDIT_EXCEEDED")
                 .containsPattern("SMS OrderShipped\\.v1: SENT \\(attempts: (\\w+, ){2,}SENT\\)");
+        var orders = ID.matcher(demo.output())
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        awaitStory(orders.get(2), """
+            order         carol orders 1 lamp for 49.99
+            saga          step 1/5 reserve-stock
+            inventory     reserved 1 lamp
+            saga          step 2/5 authorize-payment
+            payment       declined: 49.99 needed, … available
+            saga          compensating reserve-stock
+            inventory     released 1 lamp
+            order         order is REJECTED
+            saga          rejected after …s: CREDIT_EXCEEDED
+            notification  e-mail to carol: "We could not accept your order"
+            """);
+        awaitStory(orders.get(3), """
+            order         dave orders 1 book for 19.99
+            notification  WARN SMS to dave: "We received your order" …, dead-lettered, next try in … s
+            dead-letters  SMS to dave taken from the dead letter queue
+            dead-letters  WARN SMS to dave: … failed (injected: unavailable), next try in … s
+            dead-letters  SMS to dave: "Your order is on its way" delivered at attempt …
+            """);
+    }
+
+    /// Demands the order of lines within each process. Between two, a busy machine may delay the line of a cause, which
+    /// is written after its commit.
+    ///
+    /// @param story lines without time and ids, where `…` is any text
+    private void awaitStory(String order, String story) {
+        var byProcess = story.lines()
+                .collect(groupingBy(
+                        line -> line.substring(0, NAME_WIDTH),
+                        mapping(line -> asLogged(line, order), joining("(?s:.*)"))));
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            String log = platform.runner(Duration.ofMinutes(1), "logs", "--grep", order)
+                    .output();
+            byProcess.values().forEach(lines -> assertThat(log).containsPattern(lines));
+        });
+    }
+
+    private static String asLogged(String line, String order) {
+        String withIds = "%s%s %s  %s"
+                .formatted(line.substring(0, NAME_WIDTH), order.substring(30), line.substring(NAME_WIDTH), order);
+        return "(?m)^[\\d:.]{12} " + Pattern.quote(withIds).replace("…", "\\E.*\\Q") + "$";
     }
 
     @Test

@@ -81,7 +81,8 @@ class ReadmeIT {
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(platform.log("platform").lines().filter(line -> line.contains(order)))
                         .anyMatch(line -> line.matches("saga-orchestrator .* completed .*"))
-                        .anyMatch(line -> line.matches("notification-service .* is SENT .*OrderShipped.*")));
+                        .anyMatch(line ->
+                                line.matches("notification-service .* e-mail to alice: .*OrderShipped.*SENT.*")));
     }
 
     /// curl's own settings lead it to the ports of the tests, so the command stays as it is.

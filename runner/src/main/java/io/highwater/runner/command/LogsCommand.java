@@ -17,11 +17,16 @@ final class LogsCommand extends PlatformCommand {
     @Option(names = "--grep", paramLabel = "TEXT", description = "Only lines with this text, such as an order's id.")
     private String text = "";
 
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Shows every line of every process, with whole ids, traces and fields.")
+    private boolean verbose;
+
     @Parameters(paramLabel = "PROCESS", arity = "0..*", description = "Only these processes.")
     private List<String> processes = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
-        return new Logs(highwater().directory()).print(processes, text, follow);
+        return new Logs(highwater().directory(), verbose).print(processes, text, follow);
     }
 }

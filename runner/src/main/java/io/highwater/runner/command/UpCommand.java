@@ -24,6 +24,11 @@ final class UpCommand extends PlatformCommand {
     private boolean detach;
 
     @Option(
+            names = {"-v", "--verbose"},
+            description = "Shows every line of every process, with whole ids, traces and fields.")
+    private boolean verbose;
+
+    @Option(
             names = "--secure",
             description =
                     "TLS, logins and ACLs everywhere, with generated secrets. The data directory stays secured: see"
@@ -73,7 +78,7 @@ final class UpCommand extends PlatformCommand {
                 installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports);
         return detach
                 ? platform.startDetached(healthTimeout.duration())
-                : platform.runInForeground(healthTimeout.duration());
+                : platform.runInForeground(healthTimeout.duration(), verbose);
     }
 
     /// A cluster keeps its size: its brokers know each other.

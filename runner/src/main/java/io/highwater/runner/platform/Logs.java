@@ -1,14 +1,21 @@
 package io.highwater.runner.platform;
 
+import io.highwater.runner.log.Layout;
+import io.highwater.runner.log.Line;
+import io.highwater.runner.log.LineParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the interleaved log back.
@@ -16,19 +23,30 @@ public final class Logs {
     private static final long POLL_MS = 200;
 
     private final RunDirectory directory;
+    private final boolean verbose;
+    private final Clock clock = Clock.system(ZoneId.systemDefault());
+    private final Layout layout = Layout.ofOutput(clock.getZone());
+    private final Map<String, LineParser> parsers = new HashMap<>();
 
+    /// Prints every line whole.
     public Logs(RunDirectory directory) {
+        this(directory, true);
+    }
+
+    /// @param verbose false prints lines in short, and the routine of the infrastructure only if it is asked for
+    public Logs(RunDirectory directory, boolean verbose) {
+        this.verbose = verbose;
         this.directory = directory;
     }
 
     /// @param processes only these processes' lines; all when empty
-    /// @param text  only lines that contain it; all when empty
+    /// @param text  only lines that contain it, also in their details; all when empty
     public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
         processes.forEach(directory.ports()::of);
         Path log = directory.log("platform");
         try {
             do {
-                printFile(log, line -> isWanted(line, processes, text), follow);
+                printFile(log, line -> printLine(line, processes, text), follow);
             } while (follow);
             return 0;
         } catch (NoSuchFileException e) {
@@ -51,18 +69,18 @@ public final class Logs {
     }
 
     /// Returns at the end of the file; with `follow`, when a new file has taken its place.
-    private static void printFile(Path log, Predicate<String> isWanted, boolean follow)
+    private static void printFile(Path log, Consumer<String> printer, boolean follow)
             throws IOException, InterruptedException {
         try (BufferedReader reader = Files.newBufferedReader(log)) {
             @Nullable
             Object file = Files.readAttributes(log, BasicFileAttributes.class).fileKey();
             while (true) {
                 String line = reader.readLine();
-                if (line != null && isWanted.test(line)) {
-                    System.out.println(line);
-                } else if (line == null && (!follow || isReplaced(log, file))) {
+                if (line != null) {
+                    printer.accept(line);
+                } else if (!follow || isReplaced(log, file)) {
                     return;
-                } else if (line == null) {
+                } else {
                     Thread.sleep(POLL_MS);
                 }
             }
@@ -79,9 +97,18 @@ public final class Logs {
         }
     }
 
-    private static boolean isWanted(String line, List<String> processes, String text) {
-        boolean ofProcess =
-                processes.isEmpty() || processes.stream().anyMatch(process -> line.startsWith(process + " "));
-        return ofProcess && line.contains(text);
+    private void printLine(String stored, List<String> processes, String text) {
+        int bar = stored.indexOf(" | ");
+        String process = bar < 0 ? "" : stored.substring(0, bar).strip();
+        if (!(processes.isEmpty() || processes.contains(process)) || !stored.contains(text)) {
+            return;
+        }
+        Line line = parsers.computeIfAbsent(process, _ -> new LineParser(process, clock))
+                .parse(bar < 0 ? stored : stored.substring(bar + 3));
+        if (verbose) {
+            System.out.println(layout.whole(line));
+        } else if (line.kind() != Line.Kind.ROUTINE || !processes.isEmpty() || !text.isEmpty()) {
+            System.out.println(layout.briefWithId(line));
+        }
     }
 }

@@ -1,76 +1,88 @@
 package io.highwater.runner.platform;
 
+import io.highwater.runner.log.Layout;
+import io.highwater.runner.log.Line;
+import io.highwater.runner.log.LineParser;
+import io.highwater.runner.log.Tail;
+import io.highwater.runner.log.TimeOrder;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Weaves the processes' log files into one story: each line with its process's name in front, coloured on a terminal,
-/// and kept in `logs/platform.log`.
+/// Merges the processes' log files in the order of their times. `logs/platform.log` gets every line whole; the output
+/// gets those that matter to a watcher, in short.
 ///
 /// Thread-safety: safe; lines are printed whole.
 final class Narrator implements AutoCloseable {
-    private static final long POLL_MS = 250;
-    private static final int MOST_BYTES_A_POLL = 1 << 20;
+    private static final String RUNNER = "highwater";
+    private static final long POLL_MS = 200;
     /// Of each log. Then it goes on in an empty file, and the former one is kept beside it.
     private static final long MOST_LOG_BYTES = 50L << 20;
 
-    private static final String RESET = "\u001b[0m";
-    private static final List<String> COLOURS = List.of(
-            "\u001b[36m",
-            "\u001b[33m",
-            "\u001b[32m",
-            "\u001b[35m",
-            "\u001b[34m",
-            "\u001b[96m",
-            "\u001b[93m",
-            "\u001b[92m",
-            "\u001b[95m",
-            "\u001b[94m");
-
-    private final PrintStream out = System.out;
-    private final boolean coloured = Boolean.getBoolean("highwater.terminal");
-    private final RunDirectory directory;
-    private final Path story;
-    private final int nameWidth;
+    private final Clock clock;
+    private final Layout onOutput;
+    private final Layout inFile;
     private final Map<String, Tail> tails = new LinkedHashMap<>();
-    private final Thread follower;
+    private final TimeOrder order = new TimeOrder();
+    private final List<Line> said = new ArrayList<>();
+    private final Thread follower =
+            Thread.ofPlatform().name("narrator").daemon().unstarted(this::follow);
+    private final RunDirectory directory;
+    private final PrintStream out;
+    private final boolean verbose;
     private final long mostLogBytes;
     private long storyBytes;
+    private boolean starting = true;
 
-    Narrator(RunDirectory directory, List<String> processes) {
-        this(directory, processes, MOST_LOG_BYTES);
+    /// @param verbose whether the output gets the same as the file
+    Narrator(RunDirectory directory, boolean verbose) {
+        this(directory, System.out, verbose, MOST_LOG_BYTES, Clock.system(ZoneId.systemDefault()));
     }
 
-    Narrator(RunDirectory directory, List<String> processes, long mostLogBytes) {
+    Narrator(RunDirectory directory, PrintStream out, boolean verbose, long mostLogBytes, Clock clock) {
+        this.clock = clock;
+        this.onOutput = Layout.ofOutput(clock.getZone());
+        this.inFile = new Layout(false, clock.getZone());
+        this.directory = directory;
+        this.out = out;
+        this.verbose = verbose;
         this.mostLogBytes = mostLogBytes;
         directory.rotateLog("platform");
-        story = directory.log("platform");
-        nameWidth = processes.stream().mapToInt(String::length).max().orElse(0);
-        this.directory = directory;
-        processes.forEach(this::follow);
-        follower = Thread.ofPlatform().name("narrator").daemon().unstarted(this::follow);
     }
 
-    /// Tells of one more process.
+    /// Begins a new log file for a process that is about to start, and tells of it from now on.
     synchronized void follow(String process) {
-        tails.put(process, new Tail(directory.log(process), COLOURS.get(tails.size() % COLOURS.size())));
+        directory.rotateLog(process);
+        tails.put(process, new Tail(directory.log(process), new LineParser(process, clock)));
     }
 
     void start() {
         follower.start();
     }
 
-    /// A line of the runner's own.
-    void say(String message) {
-        print("highwater", "\u001b[1m", List.of(message));
+    /// Until then the runner tells how the services are, and their own news is left out.
+    synchronized void allStarted() {
+        flush();
+        starting = false;
+    }
+
+    /// Lines of the runner's own.
+    synchronized void say(String message) {
+        var parser = new LineParser(RUNNER, clock);
+        String time = Layout.TIME.format(LocalTime.now(clock));
+        message.lines().forEach(line -> said.add(parser.parse(time + " INFO " + line)));
     }
 
     @Override
@@ -81,7 +93,7 @@ final class Narrator implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        poll();
+        flush();
     }
 
     private void follow() {
@@ -96,79 +108,59 @@ final class Narrator implements AutoCloseable {
     }
 
     synchronized void poll() {
+        var read = new ArrayList<Line>();
+        tails.forEach((process, tail) -> {
+            read.addAll(tail.newLines());
+            if (tail.position() > mostLogBytes) {
+                directory.emptyLog(process);
+            }
+        });
+        read.addAll(said);
+        said.clear();
+        tell(order.next(read));
+    }
+
+    private synchronized void flush() {
+        poll();
+        tell(order.next(List.of()));
+    }
+
+    private void tell(List<Line> lines) {
+        if (lines.isEmpty()) {
+            return;
+        }
+        keep(joined(lines.stream().map(inFile::whole)).getBytes(StandardCharsets.UTF_8));
+        out.print(joined(
+                verbose
+                        ? lines.stream().map(onOutput::whole)
+                        : lines.stream().filter(this::matters).map(onOutput::brief)));
+        out.flush();
+    }
+
+    private boolean matters(Line line) {
+        return switch (line.kind()) {
+            case ROUTINE -> false;
+            case INFO ->
+                !starting || line.process().equals(RUNNER) || !line.orderId().isEmpty();
+            case WARN, ERROR, UNKNOWN -> true;
+        };
+    }
+
+    private void keep(byte[] lines) {
         if (storyBytes > mostLogBytes) {
             directory.rotateLog("platform");
             storyBytes = 0;
         }
-        tails.forEach((process, tail) -> {
-            print(process, tail.colour, tail.newLines());
-            if (tail.position > mostLogBytes) {
-                directory.emptyLog(process);
-            }
-        });
-    }
-
-    private synchronized void print(String process, String colour, List<String> lines) {
-        if (lines.isEmpty()) {
-            return;
-        }
-        String name = process + " ".repeat(Math.max(0, nameWidth - process.length())) + " |";
-        out.print(woven(coloured ? colour + name + RESET : name, lines));
-        out.flush();
-        byte[] told = woven(name, lines).getBytes(StandardCharsets.UTF_8);
-        storyBytes += told.length;
+        storyBytes += lines.length;
+        Path story = directory.log("platform");
         try {
-            Files.write(story, told, StandardOpenOption.APPEND);
+            Files.write(story, lines, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            out.println("highwater | cannot write " + story + ": " + e.getMessage());
+            out.println("highwater: cannot write " + story + ": " + e.getMessage());
         }
     }
 
-    private static String woven(String name, List<String> lines) {
-        return lines.stream().map(line -> name + " " + line + "\n").collect(Collectors.joining());
-    }
-
-    /// Reads what is new at the end of a growing file.
-    private static final class Tail {
-        private final Path file;
-        private final String colour;
-        private long position;
-        private String unfinished = "";
-
-        Tail(Path file, String colour) {
-            this.file = file;
-            this.colour = colour;
-        }
-
-        List<String> newLines() {
-            byte[] bytes = newBytes();
-            if (bytes.length == 0) {
-                return List.of();
-            }
-            String text = unfinished + new String(bytes, StandardCharsets.UTF_8);
-            int end = text.lastIndexOf('\n') + 1;
-            unfinished = text.substring(end);
-            return text.substring(0, end).lines().toList();
-        }
-
-        private byte[] newBytes() {
-            if (file.toFile().length() == position) { // also when there is none yet
-                return new byte[0];
-            }
-            try (var reader = new RandomAccessFile(file.toFile(), "r")) {
-                long size = reader.length();
-                if (size < position) {
-                    // A new run's file took the place of the one that was read.
-                    position = 0;
-                }
-                var bytes = new byte[(int) Math.min(size - position, MOST_BYTES_A_POLL)];
-                reader.seek(position);
-                reader.readFully(bytes);
-                position += bytes.length;
-                return bytes;
-            } catch (IOException e) {
-                return new byte[0];
-            }
-        }
+    private static String joined(Stream<String> lines) {
+        return lines.map(line -> line + "\n").collect(Collectors.joining());
     }
 }

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -40,6 +39,13 @@ public final class Platform {
     ///
     /// @param healthTimeout how long the start may stand still before that is reported
     public int runInForeground(Duration healthTimeout) {
+        return runInForeground(healthTimeout, false);
+    }
+
+    /// As [#runInForeground(Duration)].
+    ///
+    /// @param verbose whether to print every line of the log whole
+    public int runInForeground(Duration healthTimeout, boolean verbose) {
         installation.refuseIncomplete(ports.isBrokerBundled());
         refuseUnusableCluster();
         try (var lock = lock()) {
@@ -47,7 +53,7 @@ public final class Platform {
             directory.writePorts(ports);
             new Holds(directory).clear();
             directory.writeRunner();
-            return run(healthTimeout);
+            return run(healthTimeout, verbose);
         } catch (IOException e) {
             throw new PlatformException(
                     "cannot use " + directory.root() + ": " + FileFault.reason(directory.root(), e), e);
@@ -72,11 +78,11 @@ public final class Platform {
         directory.writePorts(ports);
         new DetachedRunner(installation, directory, ports).start(healthTimeout, System.out);
         new Status(installation, directory, ports).print(System.out);
-        tokenHint().ifPresent(System.out::println);
         System.out.printf(
                 Locale.ROOT,
-                "all healthy after %.1f s; './highwater down' stops it%n",
+                "all healthy after %.1f s; './highwater logs -f' shows the log, './highwater down' stops it%n",
                 (System.nanoTime() - begin) / 1e9);
+        System.out.println(whatToTry());
         return 0;
     }
 
@@ -111,13 +117,12 @@ public final class Platform {
         return 0;
     }
 
-    private int run(Duration healthTimeout) {
-        var all = new Processes(installation, ports).all();
-        var processes = all.stream()
-                .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL)
-                .toList();
-        var names = processes.stream().map(ProcessSpec::name).toList();
-        try (var narrator = new Narrator(directory, names)) {
+    private int run(Duration healthTimeout, boolean verbose) {
+        var processes = new Processes(installation, ports)
+                .all().stream()
+                        .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL)
+                        .toList();
+        try (var narrator = new Narrator(directory, verbose)) {
             var supervised = processes.stream()
                     .map(process -> new SupervisedProcess(process, directory, narrator))
                     .collect(Collectors.toCollection(ArrayList::new));
@@ -133,11 +138,12 @@ public final class Platform {
                 if (!startAll(supervised, startup)) {
                     return 0;
                 }
-                narrator.say(
-                        "all healthy after %s\n%s\nCtrl-C stops it".formatted(startup.elapsed(), Status.table(all)));
+                narrator.say("all healthy after %s; './highwater status' lists the processes, Ctrl-C stops them"
+                        .formatted(startup.elapsed()));
+                narrator.say(whatToTry());
+                narrator.allStarted();
                 report.end(StartReport.Outcome.HEALTHY);
                 archiver.start();
-                tokenHint().ifPresent(narrator::say);
                 while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
                     startAddedBrokers(supervised, narrator);
                 }
@@ -194,9 +200,17 @@ public final class Platform {
         return name;
     }
 
-    private Optional<String> tokenHint() {
-        return Optional.of("requests need a token: './highwater token' prints one")
-                .filter(_ -> new Tokens(directory.secrets()).areNeeded());
+    private String whatToTry() {
+        boolean needsToken = new Tokens(directory.secrets()).areNeeded();
+        return """
+            %sthe console is at http://localhost:%s; to place an order:
+            curl localhost:%s/orders%s -H 'Content-Type: application/json' \
+            -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'\
+            """.formatted(
+                        needsToken ? "requests need a token: TOKEN=$(./highwater token)\n" : "",
+                        ports.of(Ports.CONSOLE),
+                        ports.of(Ports.ORDER),
+                        needsToken ? " -H \"Authorization: Bearer $TOKEN\"" : "");
     }
 
     private void startAddedBrokers(List<SupervisedProcess> supervised, Narrator narrator) {
@@ -211,7 +225,6 @@ public final class Platform {
                 var added = new SupervisedProcess(broker, directory, narrator);
                 supervised.add(added);
                 added.start();
-                narrator.follow(broker.name());
             }
         }
     }

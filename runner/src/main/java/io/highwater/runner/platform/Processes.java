@@ -304,6 +304,8 @@ final class Processes {
                     .filter(name -> name.startsWith("HIGHWATER_KAFKA_"))
                     .forEach(name -> environment.put(name, ""));
         }
+        // The files keep all details. The narrator shortens the lines.
+        environment.put("HIGHWATER_LOG_FORMAT", "full");
         environment.put("HIGHWATER_POSTGRES_HOST", "localhost");
         environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));
         environment.put("HIGHWATER_REDIS_HOST", "localhost");

@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 final class Startup {
     private static final long POLL_MS = 200;
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(2);
+    /// The longest silence.
     private static final Duration TELL_EVERY = Duration.ofSeconds(15);
+
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
 
@@ -25,6 +27,7 @@ final class Startup {
     private static final int SERVICES_AT_ONCE = Runtime.getRuntime().availableProcessors() + 1;
 
     private final long beginNs = System.nanoTime();
+    private final Every telling = new Every(TELL_EVERY);
     private final RunDirectory directory;
     private final Narrator narrator;
     private final StartReport report;
@@ -47,17 +50,20 @@ final class Startup {
 
     /// All at once, because the brokers need each other. Returns whether all are healthy, false if asked to stop.
     boolean startInfrastructure(List<SupervisedProcess> processes) throws InterruptedException {
+        say("starting " + processes.stream().map(SupervisedProcess::name).collect(Collectors.joining(", ")));
         return start(processes, processes.size());
     }
 
     /// In the order of the list. Returns whether all are healthy, false if asked to stop.
     boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
+        say("starting %s services".formatted(processes.size()));
         return start(processes, SERVICES_AT_ONCE);
     }
 
     void say(String line) {
         narrator.say(line);
         report.add(line);
+        telling.restart();
     }
 
     /// Since the start began.
@@ -69,14 +75,9 @@ final class Startup {
         var progress =
                 new Progress(processes.stream().map(SupervisedProcess::name).toList(), atOnce, patience, now());
         var measuring = new Every(MEASURE_EVERY);
-        var telling = new Every(TELL_EVERY);
         boolean stoodStill = false;
         while (!progress.isDone()) {
-            List<String> due = progress.takeDue(now());
-            if (!due.isEmpty()) {
-                say("starting " + String.join(", ", due));
-                named(due, processes).forEach(SupervisedProcess::start);
-            }
+            named(progress.takeDue(now()), processes).forEach(SupervisedProcess::start);
             if (stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
                 return false;
             }
@@ -172,8 +173,12 @@ final class Startup {
             if (now() - lastNs < period.toNanos()) {
                 return false;
             }
-            lastNs = now();
+            restart();
             return true;
+        }
+
+        void restart() {
+            lastNs = now();
         }
     }
 }

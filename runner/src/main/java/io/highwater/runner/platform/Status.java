@@ -51,10 +51,4 @@ public final class Status {
     private static String megabytes(long memory) {
         return memory == 0 ? "" : memory + " MB";
     }
-
-    static String table(List<ProcessSpec> processes) {
-        var table = new StringBuilder();
-        processes.forEach(process -> table.append("  %-32s %s%n".formatted(process.name(), process.url())));
-        return table.toString().stripTrailing();
-    }
 }

@@ -67,7 +67,7 @@ final class SupervisedProcess {
     }
 
     void start() {
-        directory.rotateLog(spec.name());
+        narrator.follow(spec.name());
         new Holds(directory).offer(spec);
         watcher = Thread.ofPlatform().name("watch-" + spec.name()).start(this::watch);
     }

@@ -19,9 +19,13 @@ import org.yaml.snakeyaml.Yaml;
 class ComposeFileTest {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
 
-    /// Of the images' entry point only.
-    private static final List<String> ONLY_IN_CONTAINERS =
-            List.of("HIGHWATER_COMPILER", "HIGHWATER_HEAP", "HIGHWATER_DATA", "HIGHWATER_PUBLISHED_ADDRESS");
+    /// Of the images' entry point, and the greeting, which the runner prints itself.
+    private static final List<String> ONLY_IN_CONTAINERS = List.of(
+            "HIGHWATER_COMPILER",
+            "HIGHWATER_HEAP",
+            "HIGHWATER_DATA",
+            "HIGHWATER_PUBLISHED_ADDRESS",
+            "HIGHWATER_CONSOLE_GREETING");
 
     @TempDir
     private Path data;
@@ -54,7 +58,7 @@ class ComposeFileTest {
                 var told = new TreeSet<>(environment(process.name()).keySet());
                 told.removeAll(ONLY_IN_CONTAINERS);
                 // A process has them from the runner's environment.
-                told.removeIf(name -> name.matches("(HIGHWATER_KAFKA|HIGHWATER_REST|SPRING_SECURITY)_.*"));
+                told.removeIf(name -> name.matches("(HIGHWATER_KAFKA|HIGHWATER_REST|SPRING_SECURITY|LOGGING)_.*"));
 
                 assertThat(process.environment().keySet()).as(process.name()).containsAll(withoutModes(told));
             }

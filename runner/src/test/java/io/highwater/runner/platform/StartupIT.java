@@ -24,7 +24,7 @@ class StartupIT {
         var report = new StartReport(directory);
         report.clear();
         var complaint = new AtomicReference<>("waits for its database");
-        try (var narrator = new Narrator(directory, List.of(Ports.ORDER, Ports.SAGA))) {
+        try (var narrator = new Narrator(directory, false)) {
             var processes = List.of(
                     new SupervisedProcess(sleeper(Ports.ORDER, () -> ""), directory, narrator),
                     new SupervisedProcess(sleeper(Ports.SAGA, complaint::get), directory, narrator));
