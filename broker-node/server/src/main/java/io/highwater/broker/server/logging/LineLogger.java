@@ -2,8 +2,10 @@ package io.highwater.broker.server.logging;
 
 import java.io.PrintStream;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,8 @@ import org.slf4j.helpers.MessageFormatter;
 /// Writes `time level name - message` as one line, and the stack trace of a failure below it.
 final class LineLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     private final transient Supplier<LogLevel> source;
     private final transient PrintStream out;
@@ -91,12 +95,27 @@ final class LineLogger extends LegacyAbstractLogger {
             Object @Nullable [] arguments,
             @Nullable Throwable failure) {
         String text = onOneLine(MessageFormatter.basicArrayFormat(message, arguments));
-        String line = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + level + " " + shortName + " - " + text;
+        String line = TIME.format(Instant.now()) + " " + level + " " + shortName + " - " + text;
         synchronized (out) {
             out.println(line);
             if (failure != null) {
-                failure.printStackTrace(out);
+                failure.printStackTrace(new StackTraceLines(out));
             }
+        }
+    }
+
+    /// A stack trace prints each frame, and each exception with its message, by one call.
+    private static final class StackTraceLines extends PrintStream {
+        StackTraceLines(PrintStream target) {
+            super(target, true, target.charset());
+        }
+
+        @Override
+        public void println(@Nullable Object line) {
+            String text = String.valueOf(line);
+            int indent =
+                    (int) text.chars().takeWhile(character -> character == '\t').count();
+            println(text.substring(0, indent) + onOneLine(text.substring(indent)));
         }
     }
 }

@@ -53,6 +53,16 @@ class LineLoggersTest {
     }
 
     @Test
+    void norInTheMessageOfAnException() {
+        loggers.getLogger(LOGGER)
+                .error("failed", new IllegalStateException("x", new IllegalArgumentException("y\nforged")));
+
+        assertThat(printed.toString(UTF_8).lines())
+                .contains("Caused by: java.lang.IllegalArgumentException: y\\u000aforged")
+                .anyMatch(line -> line.startsWith("\tat " + LineLoggersTest.class.getName()));
+    }
+
+    @Test
     void onlyWhatIsThereHasALevel() {
         loggers.getLogger(LOGGER);
 

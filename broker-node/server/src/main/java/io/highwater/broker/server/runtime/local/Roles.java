@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Makes this node's replicas lead and follow as the image of the cluster says.
 ///
@@ -63,18 +64,23 @@ final class Roles {
             begin(partition, decided, image);
         } else {
             brokersChanged(partition, image);
-            partition.leading().ifPresent(leading -> decided(partition, leading, state(decided)));
+            partition.leading().ifPresent(leading -> decided(partition, leading, state(decided), image));
         }
     }
 
-    private void decided(Partition partition, Leading leading, PartitionState state) {
+    private void decided(Partition partition, Leading leading, PartitionState state, MetadataImage image) {
         Set<Integer> before = leading.rules().state().inSync();
         leading.on(new ReplicationEvent.Decided(state, partition.steadyMs()));
         int left = missing(before, state.inSync());
         int joined = missing(state.inSync(), before);
         if (left + joined > 0) {
             setup.metrics().inSyncChanged(left, joined);
-            LOG.atInfo()
+            // A broker that goes or comes changes all its partitions, and the controller logs that once.
+            boolean fellBehind = before.stream()
+                    .filter(replica -> !state.inSync().contains(replica))
+                    .map(image.brokers()::get)
+                    .anyMatch(broker -> broker != null && broker.isActive());
+            LOG.atLevel(fellBehind ? Level.INFO : Level.DEBUG)
                     .addKeyValue("partition", partition.id())
                     .addKeyValue("epoch", state.leaderEpoch())
                     .log("in sync are now {} of {}", new TreeSet<>(state.inSync()), new TreeSet<>(state.replicas()));
