@@ -48,7 +48,7 @@ class LogPatternTest {
                 null,
                 new KeyValuePair("reason", "x\r\n12:00 ERROR forged \u001b[31m"));
 
-        assertThat(line).hasLineCount(1).contains("refused: a?b???\t", "Orders reason=\"x??12:00 ERROR forged ?[31m\"");
+        assertThat(line).hasLineCount(1).contains("refused: a b???\t", "Orders reason=\"x??12:00 ERROR forged ?[31m\"");
     }
 
     @Test

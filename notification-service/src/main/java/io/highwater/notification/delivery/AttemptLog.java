@@ -50,7 +50,7 @@ class AttemptLog {
         } else if (stored.get().attempts() > leased.attempts()) {
             var delivery = stored.get();
             var attempt = delivery.history().getLast();
-            count(leased, attempt.outcome().name(), delivery.status() == DeliveryStatus.SENT ? Level.INFO : Level.WARN)
+            count(leased, attempt.outcome().name(), level(delivery))
                     .addKeyValue("cause", attempt.cause())
                     .addKeyValue("status", delivery.status())
                     .log(() -> lastAttempt(delivery));
@@ -68,6 +68,10 @@ class AttemptLog {
                 .addKeyValue("event", notice.eventType())
                 .addKeyValue("attempt", leased.attempts() + 1)
                 .addKeyValue("outcome", outcome);
+    }
+
+    static Level level(Delivery delivery) {
+        return delivery.status() == DeliveryStatus.SENT ? Level.INFO : Level.WARN;
     }
 
     /// What came of it, and what follows.

@@ -45,8 +45,9 @@ class HearReport implements DeliveryReports {
 
     private static void tell(Delivery delivery, SendResult result) {
         var news = AttemptLog.lastAttempt(delivery);
+        var level = AttemptLog.level(delivery);
         try (var _ = MDC.putCloseable("orderId", delivery.notice().orderId().toString())) {
-            AfterCommit.run(() -> LOG.atInfo()
+            AfterCommit.run(() -> LOG.atLevel(level)
                     .addKeyValue("deliveryId", delivery.getId())
                     .addKeyValue("result", result)
                     .log("the provider reports: {}", news));

@@ -23,7 +23,11 @@ public class TakeUpDeadLetter {
     /// others, so the dead letter may be here first: reading for update waits for its transaction.
     @Transactional
     public void handle(DeliveryFailed failed) {
-        for (var delivery : deliveries.findForUpdate(new UUID[] {failed.deliveryId()})) {
+        var found = deliveries.findForUpdate(new UUID[] {failed.deliveryId()});
+        if (found.isEmpty()) {
+            LOG.info("dead letter ignored: there is no delivery {}", failed.deliveryId());
+        }
+        for (var delivery : found) {
             var fate = delivery.takeUp(failed.notBefore())
                     ? "taken from the dead letter queue"
                     : "is no open dead letter any more";

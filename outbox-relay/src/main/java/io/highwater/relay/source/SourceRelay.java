@@ -374,7 +374,7 @@ final class SourceRelay {
             }
             case State.Starting _ -> {
                 lastMissing = null;
-                log("engine starting");
+                LOG.debug("{}: engine starting", source.name());
             }
             case State.Streaming _ -> {
                 inDatabase = null;

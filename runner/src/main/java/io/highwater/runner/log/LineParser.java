@@ -37,10 +37,16 @@ public final class LineParser {
     /// here. PostgreSQL logs each health check that comes too early.
     private static final Pattern HARMLESS = Pattern.compile(String.join(
             "|",
-            "highwater .* started in \\d+ ms",
+            "highwater .* started in \\d+ ms|stopped$",
             "the database system is (starting up|not yet accepting connections)",
             "oO0OoO0OoO0Oo|Redis version=|Configuration loaded|Server initialized|WARNING Memory overcommit",
             "\\d+:signal-handler|User requested shutdown|Redis is now ready to exit"));
+
+    /// PostgreSQL gives these the level of its routine.
+    private static final Pattern POSTGRES_TROUBLE = Pattern.compile(String.join(
+            "|",
+            "was terminated by signal|was interrupted|not properly shut down",
+            "invalidating .*slot|could not (bind|fork|write)"));
 
     private final String process;
     private final Clock clock;
@@ -77,6 +83,7 @@ public final class LineParser {
         return switch (part(parts, "level").strip()) {
             case "ERROR", "FATAL", "PANIC" -> Kind.ERROR;
             case "WARN", "WARNING", "#" -> Kind.WARN;
+            case "LOG" -> POSTGRES_TROUBLE.matcher(part(parts, "message")).find() ? Kind.WARN : Kind.ROUTINE;
             // PostgreSQL's additions to the line before.
             case "DETAIL", "HINT", "CONTEXT", "QUERY", "STATEMENT" -> kind;
             default -> isInfrastructure ? Kind.ROUTINE : Kind.INFO;

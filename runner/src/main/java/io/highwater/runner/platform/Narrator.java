@@ -80,9 +80,18 @@ final class Narrator implements AutoCloseable {
 
     /// Lines of the runner's own.
     synchronized void say(String message) {
-        var parser = new LineParser(RUNNER, clock);
+        message.lines().forEach(line -> add("INFO", line));
+    }
+
+    /// The first line is the warning, and further ones explain it.
+    synchronized void warn(String message) {
+        message.lines().limit(1).forEach(line -> add("WARN", line));
+        message.lines().skip(1).forEach(line -> add("INFO", line));
+    }
+
+    private void add(String level, String line) {
         String time = Layout.TIME.format(LocalTime.now(clock));
-        message.lines().forEach(line -> said.add(parser.parse(time + " INFO " + line)));
+        said.add(new LineParser(RUNNER, clock).parse(String.join(" ", time, level, line)));
     }
 
     @Override

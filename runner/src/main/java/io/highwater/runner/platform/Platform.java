@@ -149,7 +149,7 @@ public final class Platform {
                 }
                 return 0;
             } catch (PlatformException e) {
-                narrator.say(String.valueOf(e.getMessage()));
+                narrator.warn(String.valueOf(e.getMessage()));
                 return 1;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

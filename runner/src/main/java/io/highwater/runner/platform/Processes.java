@@ -195,7 +195,7 @@ final class Processes {
                     // the older classes.
                     Path cache = jar.resolveSibling("broker-server.aot");
                     if (cache.toFile().lastModified() >= jar.toFile().lastModified()) {
-                        command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off,cds=off"));
+                        command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds=off"));
                     }
                     command.addAll(List.of("-jar", jar.toString()));
                     secrets.file(ProcessSettings.BROKER).ifPresent(file -> command.add(file.toString()));

@@ -66,6 +66,12 @@ final class Startup {
         telling.restart();
     }
 
+    private void warn(String line) {
+        narrator.warn(line);
+        report.add(line);
+        telling.restart();
+    }
+
     /// Since the start began.
     String elapsed() {
         return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - beginNs) / 1e9);
@@ -87,7 +93,7 @@ final class Startup {
             eachStarting(progress, processes, process -> checkHealth(process, progress));
             if (!stoodStill && progress.standsStill(now())) {
                 stoodStill = true;
-                say(diagnosis(named(progress.processes(State.IDLE), processes)));
+                warn(diagnosis(named(progress.processes(State.IDLE), processes)));
                 report.end(StartReport.Outcome.STANDS_STILL);
             } else if (!stoodStill && !progress.isDone() && telling.isDue()) {
                 say(overview(progress, processes));

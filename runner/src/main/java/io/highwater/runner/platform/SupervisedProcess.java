@@ -103,7 +103,7 @@ final class SupervisedProcess {
             Duration lived = Duration.ofNanos(System.nanoTime() - begin);
             pause = lived.compareTo(STEADY) > 0 ? FIRST_PAUSE : pause;
             restarts.incrementAndGet();
-            narrator.say(String.format(
+            narrator.warn(String.format(
                     Locale.ROOT, "%s %s; starting it again in %.1f s", spec.name(), end, pause.toMillis() / 1e3));
             if (pauseUnlessStopping(pause)) {
                 return;
@@ -118,7 +118,7 @@ final class SupervisedProcess {
         if (!holds.isHeld(spec)) {
             return false;
         }
-        narrator.say("%s %s; it stays down until it is started in the console".formatted(spec.name(), end));
+        narrator.warn("%s %s; it stays down until it is started in the console".formatted(spec.name(), end));
         while (holds.isHeld(spec)) {
             if (pauseUnlessStopping(FIRST_PAUSE)) {
                 break;
@@ -165,7 +165,7 @@ final class SupervisedProcess {
         Signals.askToEnd(spec.name(), running.toHandle());
         try {
             if (!running.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
-                narrator.say(
+                narrator.warn(
                         "%s did not stop in %s s and is killed".formatted(spec.name(), PATIENCE_TO_STOP.toSeconds()));
                 running.destroyForcibly().waitFor();
             }

@@ -26,6 +26,8 @@ class LinesTest {
         ROUTINE | 2026-01-01 22:59:59.900 GMT [7] LOG:  starting PostgreSQL
         ROUTINE | 2026-01-01 22:59:59.900 GMT [7] FATAL:  the database system is starting up
         ERROR   | 2026-01-01 22:59:59.900 GMT [7] FATAL:  sorry, too many clients already
+        WARN    | 2026-01-01 22:59:59.900 GMT [7] LOG:  invalidating obsolete replication slot "orders"
+        WARN    | 2026-01-01 22:59:59.900 GMT [7] LOG:  client backend (PID 9) was terminated by signal 9: Killed
         ROUTINE | 7:M 01 Jan 2026 23:59:59.900 # Server initialized
         WARN    | 7:M 01 Jan 2026 23:59:59.900 # Failed listening on port 16379
         """)

@@ -2,6 +2,7 @@ package io.highwater.notification.channel.guard;
 
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.micrometer.tagged.TaggedBulkheadMetrics;
@@ -26,12 +27,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Every channel's provider behind guards of its own, so that a failing one leaves the others alone. Their states are
 /// metrics named after resilience4j's, tagged with the channel.
 @Component
 class GuardedProviders implements Providers, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedProviders.class);
     private static final Duration A_SECOND = Duration.ofSeconds(1);
 
     private final ExecutorService callers = Executors.newThreadPerTaskExecutor(
@@ -112,13 +116,25 @@ class GuardedProviders implements Providers, AutoCloseable {
 
     private GuardedProvider guard(Provider provider, GuardSettings settings) {
         var name = provider.channel().name().toLowerCase(Locale.ROOT);
+        var circuitBreaker = circuitBreakers.circuitBreaker(name);
+        circuitBreaker
+                .getEventPublisher()
+                .onStateTransition(event -> log(name, event.getStateTransition().getToState()));
         return new GuardedProvider(
                 provider,
                 bulkheads.bulkhead(name),
                 rateLimiters.rateLimiter(name, rateLimiter(settings.callsPerSecondOf(provider))),
-                circuitBreakers.circuitBreaker(name),
+                circuitBreaker,
                 timeLimiters.timeLimiter(name, timeLimiter(longer(provider.longestCall(), timeLimit))),
                 callers);
+    }
+
+    private static void log(String channel, CircuitBreaker.State state) {
+        if (state == CircuitBreaker.State.OPEN) {
+            LOG.warn("the {} provider fails: its circuit breaker is open, and its messages wait", channel);
+        } else if (state == CircuitBreaker.State.CLOSED) {
+            LOG.info("the {} provider works again: its circuit breaker is closed", channel);
+        }
     }
 
     private static Duration longer(Duration one, Duration other) {

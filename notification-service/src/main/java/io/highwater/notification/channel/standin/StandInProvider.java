@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Behaves as a provider does that honours idempotency keys, except that no message is delivered.
 public final class StandInProvider implements Provider {
@@ -92,11 +93,14 @@ public final class StandInProvider implements Provider {
 
     private void deliver(OutboundMessage message) {
         var first = sent.note(channel, message);
-        LOG.atDebug()
+        LOG.atLevel(first ? Level.DEBUG : Level.INFO)
                 .addKeyValue("channel", channel)
                 .addKeyValue("deliveryId", message.deliveryId())
                 .addKeyValue("address", Masked.address(channel, message.address()))
                 .addKeyValue("subject", message.subject())
-                .log(first ? "would have sent" : "had been sent already, same idempotency key");
+                .log(
+                        first ? "would have sent {} \"{}\"" : "{} \"{}\" had been sent already, same idempotency key",
+                        channel,
+                        message.subject());
     }
 }
