@@ -245,6 +245,7 @@ services:
       HIGHWATER_CONSOLE_GREETING: |
         all healthy; the console is at http://localhost:${HIGHWATER_PORT_CONSOLE}; to place an order:
         curl localhost:${HIGHWATER_PORT_ORDER_SERVICE}/orders -H 'Content-Type: application/json' -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'
+        with the profile secure, add: -H "Authorization: Bearer $$(docker compose run --rm demo token)"
     volumes: ["secrets-console:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_CONSOLE}:8080"]
 
