@@ -1,4 +1,4 @@
-/// Messages that leave exactly when a transaction commits.
+/// Messages that leave if and only if a transaction commits.
 ///
 /// [io.highwater.outbox.Outbox] stores the messages of a transaction in a table of the same database. The relay reads
 /// that table from the write-ahead log and publishes it. [io.highwater.outbox.Envelope], its readers and the
