@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime.controller;
 
+import io.highwater.broker.core.controller.BrokerImage;
 import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.core.controller.ControllerResult;
 import io.highwater.broker.core.controller.MetadataImage;
@@ -81,6 +82,8 @@ public final class ControllerDuties implements Membership.Decisions {
                 if (result.records().isEmpty()) {
                     // A slow disk under other decisions must not make a living broker look dead.
                     atOnce.complete(result.response());
+                } else {
+                    logChange(image.brokers().get(request.brokerId()), result.response());
                 }
                 return result;
             });
@@ -101,6 +104,12 @@ public final class ControllerDuties implements Membership.Decisions {
             }
             return heartbeat(request);
         });
+    }
+
+    private static void logChange(@Nullable BrokerImage before, BrokerHeartbeatResponse after) {
+        if (before != null && before.fenced() != after.isFenced()) {
+            LOG.info("node {} is {}", before.id(), after.isFenced() ? "out of service" : "in service");
+        }
     }
 
     /// A process that is killed closes its connections: there is no need to wait for its silence.

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -33,6 +34,8 @@ final class Roles {
     private final List<Coordinators<?>> coordinators;
     private final ConfigDescriptions configs;
     private final ReplicationSetup setup;
+    /// Led here, and not fully in sync since a running broker dropped out.
+    private final Set<TopicPartition> lagging = ConcurrentHashMap.newKeySet();
 
     Roles(int nodeId, List<Coordinators<?>> coordinators, ConfigDescriptions configs, ReplicationSetup setup) {
         this.nodeId = nodeId;
@@ -80,10 +83,16 @@ final class Roles {
                     .filter(replica -> !state.inSync().contains(replica))
                     .map(image.brokers()::get)
                     .anyMatch(broker -> broker != null && broker.isActive());
-            LOG.atLevel(fellBehind ? Level.INFO : Level.DEBUG)
+            if (fellBehind) {
+                lagging.add(partition.id());
+            }
+            LOG.atLevel(lagging.contains(partition.id()) ? Level.INFO : Level.DEBUG)
                     .addKeyValue("partition", partition.id())
                     .addKeyValue("epoch", state.leaderEpoch())
                     .log("in sync are now {} of {}", new TreeSet<>(state.inSync()), new TreeSet<>(state.replicas()));
+        }
+        if (state.inSync().containsAll(state.replicas())) {
+            lagging.remove(partition.id());
         }
     }
 
@@ -99,6 +108,7 @@ final class Roles {
     }
 
     private void resign(TopicPartition id) {
+        lagging.remove(id);
         coordinators.forEach(kind -> kind.leadershipEnded(id));
     }
 
