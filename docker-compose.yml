@@ -137,7 +137,7 @@ services:
       - bash
       - -c
       - >-
-        exec redis-server /usr/local/etc/redis/redis.conf --protected-mode no --include '/secrets/*.conf'
+        exec redis-server /usr/local/etc/redis/redis.conf --protected-mode no --loglevel warning --include '/secrets/*.conf'
         > >(grep --line-buffered -v 'Memory overcommit')
     # The owner of the secrets.
     user: "10001"

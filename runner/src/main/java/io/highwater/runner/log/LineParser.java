@@ -46,7 +46,7 @@ public final class LineParser {
     private static final Pattern POSTGRES_TROUBLE = Pattern.compile(String.join(
             "|",
             "was terminated by signal|was interrupted|not properly shut down",
-            "invalidating .*slot|could not (bind|fork|write)"));
+            "terminating (any other|walsender)|invalidating .*slot|could not (bind|fork|write)"));
 
     private final String process;
     private final Clock clock;

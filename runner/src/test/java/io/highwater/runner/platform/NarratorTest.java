@@ -60,6 +60,15 @@ class NarratorTest {
     }
 
     @Test
+    void onlyTheFirstLineOfTheRunnersWarningIsMarked() {
+        try (var narrator = narrator(false)) {
+            narrator.warn("no progress\nthe relay waits");
+        }
+
+        assertThat(output.toString(UTF_8)).contains("WARN no progress\n", "  the relay waits\n");
+    }
+
+    @Test
     void verboseOutputIsWhatTheFileHas() throws IOException {
         try (var _ = narrator(true, Ports.POSTGRES)) {
             write(Ports.POSTGRES, "2026-01-01 12:00:01.000 GMT [7] LOG:  ready\n");

@@ -117,9 +117,7 @@ class GuardedProviders implements Providers, AutoCloseable {
     private GuardedProvider guard(Provider provider, GuardSettings settings) {
         var name = provider.channel().name().toLowerCase(Locale.ROOT);
         var circuitBreaker = circuitBreakers.circuitBreaker(name);
-        circuitBreaker
-                .getEventPublisher()
-                .onStateTransition(event -> log(name, event.getStateTransition().getToState()));
+        circuitBreaker.getEventPublisher().onStateTransition(event -> log(name, event.getStateTransition()));
         return new GuardedProvider(
                 provider,
                 bulkheads.bulkhead(name),
@@ -129,10 +127,10 @@ class GuardedProviders implements Providers, AutoCloseable {
                 callers);
     }
 
-    private static void log(String channel, CircuitBreaker.State state) {
-        if (state == CircuitBreaker.State.OPEN) {
+    private static void log(String channel, CircuitBreaker.StateTransition transition) {
+        if (transition == CircuitBreaker.StateTransition.CLOSED_TO_OPEN) {
             LOG.warn("the {} provider fails: its circuit breaker is open, and its messages wait", channel);
-        } else if (state == CircuitBreaker.State.CLOSED) {
+        } else if (transition == CircuitBreaker.StateTransition.HALF_OPEN_TO_CLOSED) {
             LOG.info("the {} provider works again: its circuit breaker is closed", channel);
         }
     }
