@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.SendResult;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -100,11 +103,12 @@ class SmtpProviderIT {
     }
 
     @Test
-    void aServerThatIsNotThereGotNothing() {
-        var server = new FakeMailServer(Map.of());
-        server.close();
+    void aServerThatIsNotThereGotNothing() throws IOException {
+        // Not a FakeMailServer: a closed socket goes on listening until its thread has left accept().
+        var closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        closed.close();
 
-        assertThat(provider(server.port()).send(MESSAGE)).isEqualTo(new SendResult.Retryable("cannot connect"));
+        assertThat(provider(closed.getLocalPort()).send(MESSAGE)).isEqualTo(new SendResult.Retryable("cannot connect"));
     }
 
     @ParameterizedTest
