@@ -46,6 +46,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
+    <!-- Of the libraries that an existing application adds, and of what they depend on. -->
+    <libraries.java.release>21</libraries.java.release>
     <oldest.maven.version>3.8.7</oldest.maven.version>
     <format.skip>false</format.skip>
     <!-- Only the libraries, the broker and this POM are published. -->
@@ -75,6 +77,8 @@
     <lz4.version>1.11.2</lz4.version>
     <modulith.version>2.1.1</modulith.version>
     <netty.version>4.2.21.Final</netty.version>
+    <!-- The one in netty-bom. -->
+    <netty-tcnative.version>2.0.85.Final</netty-tcnative.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
@@ -137,6 +141,18 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-transport-native-epoll</artifactId>
         <version>${netty.version}</version>
+        <classifier>linux-aarch_64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${netty-tcnative.version}</version>
+        <classifier>linux-x86_64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${netty-tcnative.version}</version>
         <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
@@ -519,6 +535,7 @@
           <version>3.16.0</version>
           <configuration>
             <release>${java.release}</release>
+            <testRelease>25</testRelease>
             <parameters>true</parameters>
             <!-- Forked, because Maven itself may run on another JDK. -->
             <fork>true</fork>

@@ -11,4 +11,8 @@
   <artifactId>files</artifactId>
   <name>Highwater :: Files</name>
   <description>Reads what people write into files, and says why a file cannot be used</description>
+
+  <properties>
+    <java.release>${libraries.java.release}</java.release>
+  </properties>
 </project>

@@ -12,6 +12,10 @@
   <name>Highwater :: Kafka Access</name>
   <description>How every process gets to its Kafka cluster, and what it says when it does not</description>
 
+  <properties>
+    <java.release>${libraries.java.release}</java.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

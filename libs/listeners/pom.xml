@@ -12,6 +12,10 @@
   <name>Highwater :: Listeners</name>
   <description>Typed Kafka listeners with inbox, batches, retries and dead letters for Spring Boot applications</description>
 
+  <properties>
+    <java.release>${libraries.java.release}</java.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -11,4 +11,8 @@
   <artifactId>message-type</artifactId>
   <name>Highwater :: Message Type</name>
   <description>The annotation that names a message, for the starter and for contracts that do without it</description>
+
+  <properties>
+    <java.release>${libraries.java.release}</java.release>
+  </properties>
 </project>

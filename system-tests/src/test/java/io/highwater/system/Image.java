@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The working directory of an image, filled by the `COPY` lines of the Dockerfile, without Docker.
 record Image(Path folder, String jar) {
@@ -55,11 +54,15 @@ record Image(Path folder, String jar) {
 
     /// Libraries that the jar names and the image lacks. The JVM passes over them without a word.
     List<String> missingLibraries() throws IOException {
+        return libraries().stream()
+                .filter(library -> !Files.exists(folder.resolve(library)))
+                .toList();
+    }
+
+    List<String> libraries() throws IOException {
         try (var program = new JarFile(folder.resolve(jar).toFile())) {
             var classPath = program.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            return Stream.of(classPath.split(" "))
-                    .filter(library -> !Files.exists(folder.resolve(library)))
-                    .toList();
+            return List.of(classPath.split(" "));
         }
     }
 

@@ -71,6 +71,7 @@ class ImagesIT {
                 "--highwater.bootstrap-servers=127.0.0.1:" + freePort()));
 
         assertThat(image.missingLibraries()).isEmpty();
+        assertThat(image.libraries()).as("the test broker's").noneMatch(name -> name.matches(".*netty.*linux.*"));
         assertThat(output).doesNotContain("ClassNotFoundException", "NoClassDefFoundError");
     }
 

@@ -26,17 +26,21 @@ public final class FileFault {
             return what + " is a link to " + targetOf(nearest) + ", which is not there";
         }
         return switch (fault) {
-            case AccessDeniedException _ -> denied(nearest, what);
-            case NoSuchFileException _ when isItself -> "it is not there any more";
-            case NoSuchFileException _ when Files.isDirectory(nearest) -> "there is no such file";
-            case FileAlreadyExistsException _, NotDirectoryException _, NoSuchFileException _
-            when !Files.isDirectory(nearest) -> what + " is a file, not a folder";
+            case AccessDeniedException ignored -> denied(nearest, what);
+            case NoSuchFileException ignored when isItself -> "it is not there any more";
+            case NoSuchFileException ignored when Files.isDirectory(nearest) -> "there is no such file";
             case FileSystemException refused
-            when refused.getReason() != null && refused.getReason().equals("Not a directory") ->
-                what + " is a file, not a folder";
+            when isFileForFolder(refused, nearest) -> what + " is a file, not a folder";
             case FileSystemException refused when refused.getReason() != null -> refused.getReason();
             default -> fault.getMessage() == null ? fault.toString() : fault.getMessage();
         };
+    }
+
+    private static boolean isFileForFolder(FileSystemException fault, Path nearest) {
+        var mayBe = fault instanceof FileAlreadyExistsException
+                || fault instanceof NotDirectoryException
+                || fault instanceof NoSuchFileException;
+        return (mayBe && !Files.isDirectory(nearest)) || "Not a directory".equals(fault.getReason());
     }
 
     /// The path itself, or the innermost folder above it that is there.
@@ -51,7 +55,7 @@ public final class FileFault {
     private static String targetOf(Path link) {
         try {
             return Files.readSymbolicLink(link).toString();
-        } catch (IOException _) {
+        } catch (IOException e) {
             return "something";
         }
     }
@@ -67,7 +71,7 @@ public final class FileFault {
                             what,
                             Files.getOwner(path).getName(),
                             PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
-        } catch (IOException | UnsupportedOperationException _) {
+        } catch (IOException | UnsupportedOperationException e) {
             return user + " may not do that";
         }
     }

@@ -26,7 +26,7 @@ public final class TextFile {
     ///
     /// @throws IOException when the file cannot be read; the message names it, says why and what to do
     public static String read(Path file) throws IOException {
-        return read(file, _ -> false);
+        return read(file, text -> false);
     }
 
     /// @param isIgnored whether a line may have any encoding, because it is not read

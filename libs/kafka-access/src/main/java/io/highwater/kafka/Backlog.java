@@ -100,7 +100,7 @@ public final class Backlog implements AutoCloseable {
     private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which)
             throws ExecutionException, InterruptedException {
         var offsets = new HashMap<TopicPartition, Long>();
-        admin.listOffsets(partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> which)))
+        admin.listOffsets(partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which)))
                 .all()
                 .get()
                 .forEach((partition, found) -> offsets.put(partition, found.offset()));

@@ -23,7 +23,7 @@ final class Definitions {
     Definitions(List<SagaDefinition<?>> definitions, JsonMapper json) {
         this.json = json;
         for (var definition : definitions) {
-            var versions = byType.computeIfAbsent(definition.type(), _ -> new TreeMap<>());
+            var versions = byType.computeIfAbsent(definition.type(), type -> new TreeMap<>());
             if (versions.put(definition.version(), definition) != null) {
                 throw new SetupException(
                         "Two beans define %s: give the changed one the next version.".formatted(definition));

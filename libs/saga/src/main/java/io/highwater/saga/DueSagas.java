@@ -76,7 +76,7 @@ public final class DueSagas {
         }
         var due = new AtomicReference<Optional<UUID>>(Optional.empty());
         try {
-            transactions.executeWithoutResult(_ -> {
+            transactions.executeWithoutResult(transaction -> {
                 due.set(store.lockNextDue(clock.instant()));
                 due.get().flatMap(store::lock).ifPresent(sagas::wakeUp);
             });
@@ -89,7 +89,7 @@ public final class DueSagas {
 
     /// In an outage this throws too, and the saga stays due.
     private void putOff(UUID sagaId, RuntimeException cause) {
-        transactions.executeWithoutResult(_ -> store.putOff(sagaId, clock.instant()));
+        transactions.executeWithoutResult(transaction -> store.putOff(sagaId, clock.instant()));
         LOG.atError()
                 .addKeyValue("sagaId", sagaId)
                 .setCause(cause)

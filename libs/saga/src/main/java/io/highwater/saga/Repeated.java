@@ -57,7 +57,7 @@ final class Repeated implements SmartLifecycle {
         thread.shutdown();
         try {
             thread.awaitTermination(TIME_TO_FINISH.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         thread.shutdownNow();

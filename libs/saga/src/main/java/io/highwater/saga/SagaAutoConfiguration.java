@@ -181,7 +181,7 @@ public final class SagaAutoConfiguration {
                         .extract(Map.of("traceparent", traceparent), (carrier, key) -> carrier.get(key))
                         .name(name)
                         .start();
-                try (var _ = tracer.withSpan(span)) {
+                try (var scope = tracer.withSpan(span)) {
                     work.run();
                 } finally {
                     span.end();

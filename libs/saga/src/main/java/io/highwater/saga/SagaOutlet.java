@@ -39,7 +39,7 @@ final class SagaOutlet {
 
     /// Counts what has happened to sagas.
     interface Counter {
-        Counter NONE = (_, _) -> {};
+        Counter NONE = (type, what) -> {};
 
         void count(String type, TimelineEntry.What what);
     }

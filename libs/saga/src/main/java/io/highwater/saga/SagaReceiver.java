@@ -79,7 +79,7 @@ final class SagaReceiver implements Receiver {
             for (var input : definition.inputs(envelope.topic(), envelope.key(), message)) {
                 switch (input) {
                     case Input.Start start when isNewest(definition) -> starts.add(new Request<>(type, start));
-                    case Input.Start _ -> {}
+                    case Input.Start ignored -> {}
                     case Input.Cancel cancel -> cancels.add(new Request<>(type, cancel));
                     case Input.ReplyAbout about -> byKey.add(new Request<>(type, about));
                     case Input.ReplyTo(var sagaId) -> byId.add(sagaId);
@@ -170,7 +170,7 @@ final class SagaReceiver implements Receiver {
     private static UUID idOf(String causedBy) {
         try {
             return causedBy.isEmpty() ? Replied.UNSTATED : UUID.fromString(causedBy);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return Replied.UNSTATED;
         }
     }

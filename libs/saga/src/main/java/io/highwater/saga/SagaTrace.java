@@ -25,7 +25,7 @@ final class SagaTrace {
 
     /// Runs work in a new span of a trace.
     interface Spans {
-        Spans NONE = (_, _, work) -> work.run();
+        Spans NONE = (traceparent, name, work) -> work.run();
 
         void run(String traceparent, String name, Runnable work);
     }
@@ -41,8 +41,8 @@ final class SagaTrace {
     }
 
     void goOn(StoredSaga saga, String what, Runnable work) {
-        try (var _ = MDC.putCloseable("sagaId", saga.id().toString());
-                var _ = MDC.putCloseable(businessKeyName, saga.businessKey())) {
+        try (var id = MDC.putCloseable("sagaId", saga.id().toString());
+                var key = MDC.putCloseable(businessKeyName, saga.businessKey())) {
             spans.run(saga.traceparent(), what, work);
         }
     }

@@ -69,7 +69,7 @@ public final class Sagas {
                             definition.dataType().getName(),
                             data.getClass().getName()));
         }
-        return transactions.execute(_ -> start(definition, businessKey, data));
+        return transactions.execute(transaction -> start(definition, businessKey, data));
     }
 
     /// Asks a saga to compensate. Once its pivot is sent, the request is only noted in its timeline.
@@ -77,15 +77,15 @@ public final class Sagas {
     /// @param reason for people
     /// @return the state after that; empty when there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
-        return transactions.execute(
-                _ -> store.lock(type, businessKey).map(saga -> move(saga, new SagaEvent.CancelRequested(reason))));
+        return transactions.execute(transaction ->
+                store.lock(type, businessKey).map(saga -> move(saga, new SagaEvent.CancelRequested(reason))));
     }
 
     /// Does what an operator asks for, if the state of the saga allows it.
     ///
     /// @return empty when there is no such saga
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
-        return transactions.execute(_ -> store.lock(sagaId).map(saga -> {
+        return transactions.execute(transaction -> store.lock(sagaId).map(saga -> {
             var decision = decide(saga, operation);
             if (decision instanceof Moved moved) {
                 trace.goOn(saga, "saga " + operation.action(), () -> store(saga, moved));

@@ -70,7 +70,7 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
         var topics = new HashSet<String>();
         var unread = scan.read(notes, note -> {
             boolean isOld = note.timestamp() < before.toEpochMilli();
-            Place.of(note).filter(_ -> isOld).ifPresent(place -> {
+            Place.of(note).filter(place -> isOld).ifPresent(place -> {
                 notedAtMs.merge(place.toString(), note.timestamp(), Math::max);
                 topics.add(place.partition().topic());
             });

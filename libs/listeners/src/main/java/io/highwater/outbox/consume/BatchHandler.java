@@ -35,7 +35,7 @@ import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
 ///
 /// Thread-safety: any thread; the records of a partition are handled by one at a time.
 final class BatchHandler {
-    static final PreparesBatches UNPREPARED = _ -> {};
+    static final PreparesBatches UNPREPARED = messages -> {};
 
     private final String group;
     private final Routes routes;
@@ -78,7 +78,7 @@ final class BatchHandler {
         }
         try {
             handleTogether(records, call);
-        } catch (RecordFailure.Defect _) {
+        } catch (RecordFailure.Defect e) {
             handleOneByOne(records, call);
         }
     }
@@ -119,11 +119,13 @@ final class BatchHandler {
         }
         var reachedHandlers = new AtomicBoolean();
         try {
-            surroundings.transactions().execute(group, "the batch at " + DeliveryFailures.position(first), _ -> {
-                var open = withoutRepetitions(messages);
-                reachedHandlers.set(true);
-                callHandlers(open, call);
-            });
+            surroundings
+                    .transactions()
+                    .execute(group, "the batch at " + DeliveryFailures.position(first), transaction -> {
+                        var open = withoutRepetitions(messages);
+                        reachedHandlers.set(true);
+                        callHandlers(open, call);
+                    });
         } catch (RuntimeException e) {
             if (reachedHandlers.get() ? surroundings.probe().explains(group, e) : OutageProbe.isUnavailability(e)) {
                 throw new RecordFailure.Outage(first, e);

@@ -48,7 +48,7 @@ final class ConsumerLag {
             open.forEach(record -> behind.merge(
                     new TopicPartition(record.topic(), record.partition()), 1L, (count, one) -> count + one));
             behindInOutage = Map.copyOf(behind);
-        } catch (KafkaException _) { // the broker is down, too; what was measured last stands
+        } catch (KafkaException e) { // the broker is down, too; what was measured last stands
             return;
         }
     }

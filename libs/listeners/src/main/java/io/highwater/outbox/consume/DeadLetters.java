@@ -22,7 +22,7 @@ final class DeadLetters extends DeadLetterPublishingRecoverer {
     DeadLetters(KafkaOperations<?, ?> template) {
         super(
                 template,
-                (record, _) ->
+                (record, cause) ->
                         new TopicPartition(record.topic() + DeliveryFailures.DEAD_LETTER_SUFFIX, record.partition()));
         excludeHeader(HeadersToAdd.EX_STACKTRACE);
     }

@@ -42,7 +42,7 @@ public final class DeliveryFailures {
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages, MeterRegistry meters) {
         var handler = new RetainingErrorHandler(new DeadLetters(deadLetters));
-        handler.setBackOffFunction((_, thrown) -> backOff(thrown, attempts));
+        handler.setBackOffFunction((record, thrown) -> backOff(thrown, attempts));
         handler.setRetryListeners(new Reporter(outages, meters));
         // Reported by the listener above, once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);

@@ -55,7 +55,7 @@ final class HandlerTimeout {
         return runs.values().stream()
                 .filter(run -> run.hasTaken(limit))
                 .collect(Collectors.toMap(
-                        run -> run.group, run -> "a handler hangs: " + run.describe(), (one, _) -> one));
+                        run -> run.group, run -> "a handler hangs: " + run.describe(), (one, other) -> one));
     }
 
     /// One transaction. Its lock keeps an abort from hitting what thread and connection do next.
@@ -89,7 +89,7 @@ final class HandlerTimeout {
             closed = true;
             runs.remove(thread);
             if (timedOut != null) {
-                var _ = Thread.interrupted(); // The consumer must not take it for a request to stop.
+                Thread.interrupted(); // The consumer must not take it for a request to stop.
             }
         }
 

@@ -58,12 +58,12 @@ final class IdlePositions implements ApplicationEventPublisher {
             for (var partition : consumer.assignment()) {
                 positions.put(partition, new OffsetAndMetadata(consumer.position(partition, Duration.ZERO)));
             }
-        } catch (TimeoutException _) { // a position is still being looked up; the next event comes soon
+        } catch (TimeoutException e) { // a position is still being looked up; the next event comes soon
             return;
         }
         var commit = new Commit(positions, period);
         if (!commit.equals(committed.put(listener, commit))) {
-            consumer.commitAsync(positions, (_, failure) -> {
+            consumer.commitAsync(positions, (offsets, failure) -> {
                 if (failure != null) {
                     committed.remove(listener);
                 }

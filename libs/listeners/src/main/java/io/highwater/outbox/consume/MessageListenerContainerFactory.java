@@ -77,10 +77,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
                 .getMessageHandlerMethodFactory()));
         methods.setBatchListener(true);
-        methods.setBatchToRecordAdapter((_, records, acknowledgment, consumer, method) -> listener.onMessages(
+        methods.setBatchToRecordAdapter((converted, records, acknowledgment, consumer, method) -> listener.onMessages(
                 records,
                 Objects.requireNonNull(consumer),
-                (record, message, _) -> method.invoke(
+                (record, message, envelope) -> method.invoke(
                         record,
                         acknowledgment,
                         consumer,
@@ -130,7 +130,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 listener.onMessages(
                         records,
                         Objects.requireNonNull(consumer),
-                        (_, message, envelope) -> handler.accept(message, envelope));
+                        (record, message, envelope) -> handler.accept(message, envelope));
             }
         });
         return prepare(container, listener, null);

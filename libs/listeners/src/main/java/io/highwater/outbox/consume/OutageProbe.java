@@ -54,7 +54,7 @@ record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe 
     private boolean clusterIsDown() {
         try {
             return cluster.connectionComplaint().isPresent();
-        } catch (InterruptedException _) { // the application is stopping, and no message is at fault
+        } catch (InterruptedException e) { // the application is stopping, and no message is at fault
             Thread.currentThread().interrupt();
             return true;
         }

@@ -92,7 +92,7 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
                 }
             }
             return true;
-        } catch (TimeoutException | WakeupException _) {
+        } catch (TimeoutException | WakeupException e) {
             return false;
         }
     }

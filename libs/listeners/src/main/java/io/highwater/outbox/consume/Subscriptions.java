@@ -92,7 +92,8 @@ public final class Subscriptions implements SmartLifecycle {
 
     @Override
     public synchronized void start() {
-        starter = Thread.ofVirtual().name("subscriptions").start(this::startWhenBrokerIsThere);
+        // It waits inside of monitors, where a virtual thread of Java 21 would block one of the application's carriers.
+        starter = Thread.ofPlatform().daemon().name("subscriptions").start(this::startWhenBrokerIsThere);
     }
 
     private void startWhenBrokerIsThere() {

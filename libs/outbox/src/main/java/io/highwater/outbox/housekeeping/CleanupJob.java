@@ -47,7 +47,7 @@ public final class CleanupJob implements SmartLifecycle {
                 run();
                 Thread.sleep(PERIOD);
             }
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -55,13 +55,13 @@ public final class OutboxDays {
 
     private List<LocalDate> strayDays() {
         return jdbc.sql("SELECT DISTINCT (created_at AT TIME ZONE 'UTC')::date FROM outbox_event_default")
-                .query((row, _) -> row.getObject(1, LocalDate.class))
+                .query((row, number) -> row.getObject(1, LocalDate.class))
                 .list();
     }
 
     private void create(LocalDate day) {
         try {
-            transactions.executeWithoutResult(_ -> {
+            transactions.executeWithoutResult(transaction -> {
                 if (lock() && !exists(tableOf(day))) {
                     boundTheWait();
                     createWithRows(tableOf(day), startOf(day), startOf(day.plusDays(1)));
@@ -94,7 +94,7 @@ public final class OutboxDays {
     /// Drops the days before `firstKept` that the relay has left behind, and returns their tables.
     public List<String> dropBefore(LocalDate firstKept) {
         note(firstKept);
-        return transactions.execute(_ -> lock() ? dropConfirmed() : List.<String>of());
+        return transactions.execute(transaction -> lock() ? dropConfirmed() : List.<String>of());
     }
 
     private void note(LocalDate firstKept) {
@@ -119,7 +119,7 @@ public final class OutboxDays {
                 WHERE database = current_database() AND slot_type = 'logical'
                 HAVING bool_and(wal_status <> 'lost'))
             ORDER BY table_name\
-            """).query((row, _) -> row.getString(1)).list();
+            """).query((row, number) -> row.getString(1)).list();
         for (var table : tables) {
             jdbc.sql("DROP TABLE IF EXISTS " + table).update();
             jdbc.sql("DELETE FROM outbox_expired_day WHERE table_name = :table")

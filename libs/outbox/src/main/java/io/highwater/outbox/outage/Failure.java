@@ -20,6 +20,14 @@ public enum Failure {
     /// Anything else: trying again helps seldom, and not for long.
     DEFECT;
 
+    private static final Set<Class<?>> OUTAGES = Set.of(
+            TransientDataAccessException.class,
+            RecoverableDataAccessException.class,
+            CannotCreateTransactionException.class,
+            SQLRecoverableException.class,
+            SQLTransientException.class,
+            SQLNonTransientConnectionException.class);
+
     /// SQLSTATE classes: connection, serialization and deadlock, resources, operator intervention.
     private static final Set<String> TRANSIENT_CLASSES = Set.of("08", "40", "53", "57");
 
@@ -47,16 +55,13 @@ public enum Failure {
     }
 
     private static boolean isInfrastructure(Throwable cause) {
+        if (OUTAGES.stream().anyMatch(type -> type.isInstance(cause))) {
+            return true;
+        }
         return switch (cause) {
-            case TransientDataAccessException _,
-                    RecoverableDataAccessException _,
-                    CannotCreateTransactionException _,
-                    SQLRecoverableException _,
-                    SQLTransientException _,
-                    SQLNonTransientConnectionException _ -> true;
             case DataAccessResourceFailureException failure -> !exceedsALimit(failure.getMostSpecificCause());
             // A commit also fails for an invalid entity or a deferred constraint. Then the causes decide.
-            case TransactionSystemException _ -> cause.getCause() == null || hasNoState(cause.getCause());
+            case TransactionSystemException ignored -> cause.getCause() == null || hasNoState(cause.getCause());
             case SQLException sql -> isTransient(sql.getSQLState());
             default ->
                 cause.getClass().getName().equals(HIBERNATE_TRANSACTION)

@@ -69,10 +69,10 @@ public final class OutboxTable {
             return;
         }
         try {
-            transactions.executeWithoutResult(_ -> statements.execute(PUBLISH));
+            transactions.executeWithoutResult(transaction -> statements.execute(PUBLISH));
             LOG.warn("The publication outbox was missing and is created again. The relay sends the rows that it"
                     + " missed.");
-        } catch (DataAccessException _) { // not the owner, or another instance was faster
+        } catch (DataAccessException e) { // not the owner, or another instance was faster
             if (!isPublished()) {
                 LOG.warn("No relay can read the outbox until its owner runs: {}", PUBLISH);
             }
@@ -87,7 +87,7 @@ public final class OutboxTable {
     public void grantTo(String role) {
         if (mayRead(role).equals(Optional.of(false))) {
             try {
-                transactions.executeWithoutResult(_ -> statements.execute(grantsFor(role)));
+                transactions.executeWithoutResult(transaction -> statements.execute(grantsFor(role)));
             } catch (DataAccessException e) { // not the owner, or another instance is granting the same
                 LOG.atDebug().setCause(e).log("could not grant the relay's privileges");
             }

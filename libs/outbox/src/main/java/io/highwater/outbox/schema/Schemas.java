@@ -47,7 +47,7 @@ public final class Schemas {
         if (versionOf(schema) >= schema.scripts().size()) {
             return;
         }
-        transactions.executeWithoutResult(_ -> {
+        transactions.executeWithoutResult(transaction -> {
             // Whatever the pool's default: the statement after the lock must see what its last holder did.
             statements.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
             statements.execute("SELECT pg_advisory_xact_lock(%s)".formatted(LOCK));

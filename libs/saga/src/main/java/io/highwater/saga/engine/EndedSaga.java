@@ -18,9 +18,9 @@ public final class EndedSaga {
     public static Moved on(SagaState state, SagaEvent event, Instant now) {
         List<TimelineEntry> noted = switch (event) {
             case SagaEvent.Replied reply -> note(now, What.ANSWER_IGNORED, reply.name() + ": " + WHY);
-            case SagaEvent.CancelRequested _ -> note(now, What.CANCEL_IGNORED, WHY);
-            case SagaEvent.StartedAgain _ -> note(now, What.START_IGNORED, Turn.STARTED_BEFORE);
-            case SagaEvent.DeadlinePassed _ -> List.of();
+            case SagaEvent.CancelRequested ignored -> note(now, What.CANCEL_IGNORED, WHY);
+            case SagaEvent.StartedAgain ignored -> note(now, What.START_IGNORED, Turn.STARTED_BEFORE);
+            case SagaEvent.DeadlinePassed ignored -> List.of();
         };
         return new Moved(state, List.of(), noted);
     }

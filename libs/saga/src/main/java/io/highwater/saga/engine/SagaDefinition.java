@@ -137,8 +137,8 @@ public final class SagaDefinition<D> {
     /// By topic, the types of the messages that start, cancel or reply to such a saga.
     public Map<String, Set<Class<?>>> messageTypes() {
         var types = new LinkedHashMap<String, Set<Class<?>>>();
-        routes.forEach(route ->
-                types.computeIfAbsent(route.topic(), _ -> new LinkedHashSet<>()).add(route.type()));
+        routes.forEach(route -> types.computeIfAbsent(route.topic(), topic -> new LinkedHashSet<>())
+                .add(route.type()));
         return types;
     }
 
@@ -300,14 +300,15 @@ public final class SagaDefinition<D> {
 
         /// Replies of this type or its subtypes arrive on this topic, and contain the id of their saga.
         public <R> Builder<D> repliesBySagaId(String topic, Class<R> replyType, Function<R, UUID> sagaId) {
-            replies.addFirst(Route.of(topic, replyType, (_, reply) -> new Input.ReplyTo(sagaId.apply(reply))));
+            replies.addFirst(Route.of(topic, replyType, (key, reply) -> new Input.ReplyTo(sagaId.apply(reply))));
             return this;
         }
 
         /// Replies of this type or its subtypes arrive on this topic, and contain the business key of their saga: for
         /// a participant that replies with its ordinary events.
         public <R> Builder<D> repliesByBusinessKey(String topic, Class<R> replyType, Function<R, String> businessKey) {
-            replies.addFirst(Route.of(topic, replyType, (_, reply) -> new Input.ReplyAbout(businessKey.apply(reply))));
+            replies.addFirst(
+                    Route.of(topic, replyType, (key, reply) -> new Input.ReplyAbout(businessKey.apply(reply))));
             return this;
         }
 
@@ -317,7 +318,7 @@ public final class SagaDefinition<D> {
             requests.add(Route.of(
                     topic,
                     messageType,
-                    (_, message) -> new Input.Start(businessKey.apply(message), data.apply(message))));
+                    (key, message) -> new Input.Start(businessKey.apply(message), data.apply(message))));
             return this;
         }
 
@@ -327,7 +328,7 @@ public final class SagaDefinition<D> {
             requests.add(Route.of(
                     topic,
                     messageType,
-                    (_, message) -> new Input.Cancel(businessKey.apply(message), reason.apply(message))));
+                    (key, message) -> new Input.Cancel(businessKey.apply(message), reason.apply(message))));
             return this;
         }
 
@@ -340,7 +341,7 @@ public final class SagaDefinition<D> {
         private static UUID sagaIdOf(String key, Object reply) {
             try {
                 return UUID.fromString(key);
-            } catch (IllegalArgumentException _) {
+            } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("the key of the reply %s must be the id of its saga but is \"%s\""
                         .formatted(reply.getClass().getSimpleName(), key));
             }

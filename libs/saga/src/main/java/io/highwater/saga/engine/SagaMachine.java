@@ -34,9 +34,9 @@ public final class SagaMachine<D> {
         var turn = new Turn<>(definition, saga, state, now);
         switch (event) {
             case SagaEvent.Replied reply -> turn.replied(reply);
-            case SagaEvent.DeadlinePassed _ -> turn.deadlinePassed();
+            case SagaEvent.DeadlinePassed ignored -> turn.deadlinePassed();
             case SagaEvent.CancelRequested request -> turn.cancelRequested(request);
-            case SagaEvent.StartedAgain _ -> turn.startedAgain();
+            case SagaEvent.StartedAgain ignored -> turn.startedAgain();
         }
         return turn.moved();
     }

@@ -201,7 +201,7 @@ final class Turn<D> {
             return new Refused("the saga is suspended already");
         }
         suspended = true;
-        awaiting.replaceAll((_, awaited) -> awaited.withoutTimer());
+        awaiting.replaceAll((step, awaited) -> awaited.withoutTimer());
         note(What.SUSPENDED, "", operation);
         return moved();
     }

@@ -92,7 +92,7 @@ public final class SagaViews {
     public List<TimelineEntry> timeline(UUID sagaId) {
         return jdbc.sql("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
                 .param("id", sagaId)
-                .query((row, _) -> new TimelineEntry(
+                .query((row, number) -> new TimelineEntry(
                         Columns.instant(row, "at"),
                         TimelineEntry.What.valueOf(row.getString("what")),
                         row.getString("actor"),
