@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param key     the record's key: what shares a key stays in order
 /// @param payload the record's value, sent byte for byte as UTF-8
 /// @param created when the row was written
+/// @param headers the application's own, as JSON
 public record OutboxRow(
         String id,
         String topic,
@@ -23,7 +24,8 @@ public record OutboxRow(
         @Nullable String traceparent,
         @Nullable String tracestate,
         @Nullable String correlationId,
-        @Nullable String causationId) {
+        @Nullable String causationId,
+        @Nullable String headers) {
 
     /// The columns that hold something, by column name.
     public Map<String, String> columns() {
@@ -40,6 +42,7 @@ public record OutboxRow(
         putIfPresent(columns, "tracestate", tracestate);
         putIfPresent(columns, "correlation_id", correlationId);
         putIfPresent(columns, "causation_id", causationId);
+        putIfPresent(columns, "headers", headers);
         return columns;
     }
 

@@ -32,6 +32,9 @@ public final class QuarantineRecords {
 
     private static final int MAX_HEADER_BYTES = 1024;
 
+    /// What the outbox library allows in the column `headers`.
+    private static final int MAX_OWN_HEADERS_BYTES = 32_768;
+
     private final String topic;
     private final String source;
 
@@ -46,10 +49,12 @@ public final class QuarantineRecords {
         return record(refusal, MAX_PAYLOAD_BYTES);
     }
 
-    /// What takes the place of a record that the quarantine has refused: the same with only the start of the payload.
-    /// Empty if that is no smaller.
+    /// What takes the place of a record that the quarantine has refused: the same with only the start of the payload
+    /// and of the headers. Empty if that is no smaller.
     Optional<ProducerRecord<byte[], byte[]>> excerpt(Refusal refusal, ProducerRecord<byte[], byte[]> refused) {
-        return refused.value().length > EXCERPT_BYTES ? Optional.of(record(refusal, EXCERPT_BYTES)) : Optional.empty();
+        var own = refused.headers().lastHeader(COLUMN + "headers");
+        var longest = Math.max(refused.value().length, own == null ? 0 : own.value().length);
+        return longest > EXCERPT_BYTES ? Optional.of(record(refusal, EXCERPT_BYTES)) : Optional.empty();
     }
 
     private ProducerRecord<byte[], byte[]> record(Refusal refusal, int maxPayloadBytes) {
@@ -67,7 +72,7 @@ public final class QuarantineRecords {
         refusal.columns().entrySet().stream()
                 .filter(column -> !column.getKey().equals("payload"))
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(column -> addColumn(record, column.getKey(), column.getValue()));
+                .forEach(column -> addColumn(record, column.getKey(), column.getValue(), maxPayloadBytes));
         return record;
     }
 
@@ -86,9 +91,12 @@ public final class QuarantineRecords {
         return Optional.of(columns);
     }
 
-    private static void addColumn(ProducerRecord<byte[], byte[]> record, String name, String value) {
-        add(record, COLUMN + name, value);
-        if (value.getBytes(UTF_8).length > MAX_HEADER_BYTES) {
+    private static void addColumn(
+            ProducerRecord<byte[], byte[]> record, String name, String value, int maxPayloadBytes) {
+        var maxBytes = name.equals("headers") ? Math.min(MAX_OWN_HEADERS_BYTES, maxPayloadBytes) : MAX_HEADER_BYTES;
+        var bytes = value.getBytes(UTF_8);
+        record.headers().add(COLUMN + name, cut(bytes, maxBytes));
+        if (bytes.length > maxBytes) {
             add(record, COLUMNS_TRUNCATED, name);
         }
     }

@@ -2,6 +2,10 @@ package io.highwater.relay.forwarding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -23,6 +27,9 @@ public final class RowMapper {
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
     private static final String INTERNAL_TOPIC_PREFIX = "__";
+
+    /// Debezium's Jackson, so that the test kit need not carry Spring's too.
+    private static final JsonMapper JSON = new JsonMapper();
 
     private final Predicate<OutboxRow> isSent;
 
@@ -88,7 +95,8 @@ public final class RowMapper {
                 columns.get("traceparent"),
                 columns.get("tracestate"),
                 columns.get("correlation_id"),
-                columns.get("causation_id"));
+                columns.get("causation_id"),
+                columns.get("headers"));
     }
 
     private static String required(Map<String, String> columns, String name) throws MalformedRow {
@@ -126,7 +134,7 @@ public final class RowMapper {
         return value.length() <= 80 ? value : value.substring(0, 80) + "…";
     }
 
-    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row) {
+    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row) throws MalformedRow {
         var timestamp = row.created().toEpochMilli();
         var record = new ProducerRecord<>(
                 row.topic(),
@@ -146,7 +154,34 @@ public final class RowMapper {
         add(headers, "ce_causationid", row.causationId());
         add(headers, "traceparent", row.traceparent());
         add(headers, "tracestate", row.tracestate());
+        if (row.headers() != null) {
+            addOwn(headers, row.headers());
+        }
         return record;
+    }
+
+    /// The application's headers replace none of the relay's.
+    private static void addOwn(Headers headers, String json) throws MalformedRow {
+        try {
+            if (JSON.readTree(json) instanceof ObjectNode own) {
+                headers.forEach(header -> own.remove(header.key()));
+                for (var header : own.properties()) {
+                    headers.add(header.getKey(), bytesOf(header.getValue()));
+                }
+                return;
+            }
+        } catch (IOException _) {
+            // Falls through, as for JSON that is no object.
+        }
+        throw new MalformedRow(
+                Refusal.Reason.MALFORMED_ROW, "headers is no JSON object, or has invalid Base64: " + abbreviate(json));
+    }
+
+    private static byte[] bytesOf(JsonNode value) throws IOException {
+        if (value.path("base64").isTextual()) {
+            return value.get("base64").binaryValue();
+        }
+        return (value.isTextual() ? value.textValue() : value.toString()).getBytes(UTF_8);
     }
 
     private static void add(Headers headers, String name, @Nullable String value) {

@@ -2,6 +2,8 @@ package io.highwater.relay.source;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
@@ -20,6 +22,13 @@ record Prerequisites(Source source, Connection connection) {
         if (!exists("SELECT 1" + TABLE, table)) {
             return Optional.of("table %s does not exist in database %s; the application creates it at its first start"
                     .formatted(table, source.database()));
+        }
+        var others = texts(
+                "SELECT pubname FROM pg_publication_tables WHERE lower(schemaname || '.' || tablename) = lower(?)",
+                table);
+        if (!others.isEmpty() && !others.contains(publication)) {
+            return Optional.of("table %s is not in publication %s; set highwater.relay.sources.%s.publication to %s"
+                    .formatted(table, publication, source.name(), String.join(" or ", others)));
         }
         if (!exists("SELECT 1 FROM pg_publication WHERE pubname = ?", publication)) {
             return Optional.of(("publication %s does not exist; run CREATE PUBLICATION %s FOR TABLE %s"
@@ -71,12 +80,20 @@ record Prerequisites(Source source, Connection connection) {
     }
 
     private boolean exists(String query, String... parameters) throws SQLException {
+        return !texts(query, parameters).isEmpty();
+    }
+
+    private List<String> texts(String query, String... parameters) throws SQLException {
         try (var statement = connection.prepareStatement(query)) {
             for (var index = 0; index < parameters.length; index++) {
                 statement.setString(index + 1, parameters[index]);
             }
             try (var rows = statement.executeQuery()) {
-                return rows.next();
+                var texts = new ArrayList<String>();
+                while (rows.next()) {
+                    texts.add(rows.getString(1));
+                }
+                return texts;
             }
         }
     }

@@ -41,6 +41,18 @@ class QuarantineRecordsTest {
     }
 
     @Test
+    void theLargestHeadersAreCutOnlyInAnExcerpt() {
+        var refusal = new Refusal(Refusal.Reason.TOO_LARGE, "", Map.of("headers", "x".repeat(32_768)));
+
+        var record = records.record(refusal);
+        var excerpt = records.excerpt(refusal, record).orElseThrow();
+
+        assertThat(header(record, "hw_column_headers")).hasSize(32_768);
+        assertThat(header(excerpt, "hw_columns_truncated")).isEqualTo("headers");
+        assertThat(records.excerpt(refusal, excerpt)).isEmpty();
+    }
+
+    @Test
     void aRowOfWhichNothingCouldBeReadIsKeyedByItsSource() {
         var record = records.record(new Refusal(Refusal.Reason.MALFORMED_ROW, "no id", Map.of()));
 

@@ -39,6 +39,22 @@ class RowMapperTest {
     }
 
     @Test
+    void theApplicationsHeadersAreAddedAndReplaceNone() {
+        var record = forwarded(OutboxEvents.rowWith("headers", """
+            {"tenant": "süd", "proof": {"base64": "/wA="}, "ce_type": "Other.v1"}\
+            """));
+
+        assertThat(headers(record)).contains(entry("tenant", "süd"), entry("ce_type", "OrderPlaced.v1"));
+        assertThat(record.headers().lastHeader("proof").value()).containsExactly(-1, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{", "[]", "{\"a\": {\"base64\": \"?\"}}"})
+    void headersThatCannotBeReadAreRefused(String headers) {
+        assertThat(reason(OutboxEvents.rowWith("headers", headers))).isEqualTo(Refusal.Reason.MALFORMED_ROW);
+    }
+
+    @Test
     void thePayloadIsSentByteForByte() {
         var record = forwarded(OutboxEvents.row());
 

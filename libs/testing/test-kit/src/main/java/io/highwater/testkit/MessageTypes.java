@@ -1,10 +1,12 @@
 package io.highwater.testkit;
 
 import io.highwater.contracts.MessageType;
+import java.util.stream.Stream;
 
 /// Reads `@MessageType`. Only a project that has message classes needs the annotation on its class path.
 final class MessageTypes {
     private static final String ANNOTATION = "io.highwater.contracts.MessageType";
+    private static final String EXTERNALIZED = "io.highwater.contracts.Externalized";
 
     private MessageTypes() {}
 
@@ -14,6 +16,10 @@ final class MessageTypes {
             if (annotation.annotationType().getName().equals(ANNOTATION)) {
                 return ((MessageType) annotation).value();
             }
+        }
+        if (Stream.of(message.getAnnotations())
+                .anyMatch(each -> each.annotationType().getName().equals(EXTERNALIZED))) {
+            return message.getSimpleName() + ".v1";
         }
         throw new IllegalArgumentException(message.getName() + " has no @MessageType");
     }

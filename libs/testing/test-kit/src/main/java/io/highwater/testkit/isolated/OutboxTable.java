@@ -41,19 +41,40 @@ final class OutboxTable implements AutoCloseable {
 
     /// The relay's settings for this database, without their prefix.
     Map<String, String> sourceSettings() {
-        return Map.of("url", jdbcUrl, "user", user, "password", password, "table", name());
+        var outbox = published();
+        return Map.of(
+                "url",
+                jdbcUrl,
+                "user",
+                user,
+                "password",
+                password,
+                "table",
+                outbox.getKey(),
+                "publication",
+                outbox.getValue());
     }
 
-    /// The table may be in any schema; the publication tells which.
-    private String name() {
-        var tables = query("SELECT schemaname || '.' || tablename, '' FROM pg_publication_tables"
-                + " WHERE pubname = 'outbox' AND tablename = 'outbox_event'");
-        return tables.keySet().stream().findFirst().orElse("public.outbox_event");
+    /// The table and its publication. Both may have any name, so the columns tell. If there is none, the usual names.
+    private Map.Entry<String, String> published() {
+        var outboxes = query("""
+            SELECT schemaname || '.' || tablename, (array_agg(pubname ORDER BY pubname <> 'outbox', pubname))[1]
+            FROM pg_publication_tables JOIN pg_namespace n ON nspname = schemaname
+                JOIN pg_class t ON relnamespace = n.oid AND relname = tablename
+            WHERE NOT relispartition
+                AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{topic,message_key,source,type}'
+            GROUP BY schemaname, tablename ORDER BY schemaname <> current_schema() FETCH FIRST ROW WITH TIES\
+            """);
+        if (outboxes.size() > 1) {
+            throw new IllegalStateException("The database has the outboxes %s: choose one with currentSchema in its URL"
+                    .formatted(outboxes.keySet()));
+        }
+        return outboxes.entrySet().stream().findFirst().orElse(Map.entry("public.outbox_event", "outbox"));
     }
 
     /// The topic of every committed row, by the row's id.
     Map<String, String> topicsById() {
-        return query("SELECT id, coalesce(topic, '') FROM " + name());
+        return query("SELECT id, coalesce(topic, '') FROM " + published().getKey());
     }
 
     /// Drops the kit's slots of this database that no relay reads. That includes those of a JVM that was killed, which
