@@ -48,7 +48,7 @@ public final class EnvelopeReader {
 
     private static Optional<String> id(ConsumerRecord<byte[], byte[]> message, String name) {
         var id = header(message, name);
-        if (id.isPresent() && id.get().length() > MAX_ID_CHARS) {
+        if (id.isPresent() && id.get().codePoints().count() > MAX_ID_CHARS) {
             throw new UndecodableMessageException("%s has more than %s characters".formatted(name, MAX_ID_CHARS));
         }
         if (id.isPresent() && id.get().indexOf('\0') >= 0) {

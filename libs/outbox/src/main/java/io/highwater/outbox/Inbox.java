@@ -1,20 +1,84 @@
 package io.highwater.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.Tables;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Remembers the messages a consumer has handled, in the transaction that handles them.
+/// Remembers the messages a consumer has handled, in the transaction that handles them. Source and id together name a
+/// message. The first source of an id is stored under that id, where instances that know no sources find it. Each
+/// further one is stored under a digest of both.
+///
+/// Thread-safety: any thread.
 public final class Inbox {
+    /// Its scripts come with the listeners library. Until the second is applied, only ids tell messages apart.
+    public static final Schema SCHEMA = new Schema(
+            "inbox",
+            "inbox_message",
+            List.of("io/highwater/outbox/schema/1-inbox.sql", "io/highwater/outbox/schema/2-inbox-sources.sql"),
+            1,
+            List.of(
+                    new Schema.Mark(1, "inbox_message", "consumer", "message_id", "inbox_message_received_at"),
+                    new Schema.Mark(2, "inbox_message", "source")));
+
+    private static final int MAX_CONSUMER_CHARS = 64;
+    private static final int MAX_SOURCE_CHARS = 256;
+
+    /// In order, so that two transactions with the same messages never wait for each other. `OFFSET 0` keeps the
+    /// look-up from becoming a join, which may read all of the consumer's rows.
+    private static final String INSERT = """
+        INSERT INTO inbox_message (consumer, message_id, source)
+        SELECT :consumer, place, source FROM unnest(:places, :otherPlaces, :sources) AS new (place, other_place, source)
+        WHERE NOT EXISTS (
+            SELECT FROM inbox_message known WHERE consumer = :consumer AND message_id = other_place
+                AND (known.source IS NULL OR known.source = new.source) OFFSET 0)
+        ORDER BY place ON CONFLICT DO NOTHING RETURNING source, message_id\
+        """;
+
     private final JdbcClient jdbc;
+    private final Tables tables;
+    private final Catalog catalog;
+    private volatile boolean storesSources;
 
     public Inbox(JdbcClient jdbc) {
+        this(jdbc, Tables.DEFAULT);
+    }
+
+    public Inbox(JdbcClient jdbc, Tables tables) {
         this.jdbc = jdbc;
+        this.tables = tables;
+        this.catalog = new Catalog(jdbc, tables);
+    }
+
+    /// What names a message in CloudEvents.
+    public record Identity(String source, String id) {
+        public static Identity of(Envelope message) {
+            return new Identity(message.source(), message.id());
+        }
+
+        private String storedSource() {
+            return fit(source, MAX_SOURCE_CHARS);
+        }
+
+        private String digest() {
+            return sha256(id + '\0' + source);
+        }
     }
 
     /// Notes that `consumer` handles this message.
@@ -23,30 +87,37 @@ public final class Inbox {
     ///
     /// @return true the first time; false when it was handled before and there is nothing left to do
     public boolean accept(String consumer, Envelope message) {
-        return jdbc.sql("""
-            INSERT INTO inbox_message (consumer, message_id) VALUES (:consumer, :id)
-            ON CONFLICT DO NOTHING\
-            """)
-                        .param("consumer", consumer)
-                        .param("id", message.id())
-                        .update()
-                == 1;
+        return !acceptAll(consumer, List.of(Identity.of(message))).isEmpty();
     }
 
     /// As [#accept(String, Envelope)], for many at once.
     ///
-    /// @return the ids that were not handled before, to be changed by the caller at will
+    /// @return those that were not handled before, to be changed by the caller at will
+    public Set<Identity> acceptAll(String consumer, List<Identity> messages) {
+        if (!messages.isEmpty() && !storesSources()) {
+            var ids = accept(consumer, messages.stream().map(Identity::id).toList());
+            return messages.stream()
+                    .filter(message -> ids.contains(message.id()))
+                    .collect(Collectors.toCollection(HashSet::new));
+        }
+        var accepted = new HashSet<>(insert(consumer, messages, Identity::id, Identity::digest));
+        var others =
+                messages.stream().filter(message -> !accepted.contains(message)).toList();
+        accepted.addAll(insert(consumer, others, Identity::digest, Identity::id));
+        return accepted;
+    }
+
+    /// As [#acceptAll], for ids that are unique whatever their source.
     public Set<String> accept(String consumer, Collection<String> messageIds) {
         if (messageIds.isEmpty()) {
             return new HashSet<>();
         }
-        // In order, so that two transactions with the same messages never wait for each other.
-        return new HashSet<>(jdbc.sql("""
+        return new HashSet<>(jdbc.sql(tables.in("""
             INSERT INTO inbox_message (consumer, message_id)
             SELECT :consumer, id FROM unnest(:ids) AS id ORDER BY id
             ON CONFLICT DO NOTHING RETURNING message_id\
-            """)
-                .param("consumer", consumer)
+            """))
+                .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
                 .param("ids", messageIds.toArray(String[]::new))
                 .query(String.class)
                 .list());
@@ -54,17 +125,59 @@ public final class Inbox {
 
     /// Forgets messages that were handled more than `keep` ago.
     public Expiry expiry(Duration keep, Clock clock) {
-        return new Expiry(
-                "inbox entries",
-                keep,
-                clock,
-                (before, limit) -> jdbc.sql("""
-                    DELETE FROM inbox_message WHERE ctid = ANY (ARRAY(
-                        SELECT ctid FROM inbox_message WHERE received_at < :before
-                        ORDER BY received_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
-                    """)
-                        .param("before", before.atOffset(ZoneOffset.UTC))
-                        .param("limit", limit)
-                        .update());
+        return new Expiry("inbox entries", keep, clock, this::deleteBefore);
+    }
+
+    private int deleteBefore(Instant before, int limit) {
+        catalog.requireOwn(SCHEMA);
+        return jdbc.sql(tables.in("""
+            DELETE FROM inbox_message WHERE ctid = ANY (ARRAY(
+                SELECT ctid FROM inbox_message WHERE received_at < :before
+                ORDER BY received_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
+            """))
+                .param("before", before.atOffset(ZoneOffset.UTC))
+                .param("limit", limit)
+                .update();
+    }
+
+    private boolean storesSources() {
+        if (!storesSources) {
+            storesSources = catalog.versionOf(SCHEMA) > 1;
+        }
+        return storesSources;
+    }
+
+    /// Stores the messages whose `place` is free and that are not in their `otherPlace`, and returns them.
+    private List<Identity> insert(
+            String consumer,
+            List<Identity> messages,
+            Function<Identity, String> place,
+            Function<Identity, String> otherPlace) {
+        if (messages.isEmpty()) {
+            return List.of();
+        }
+        var rows = jdbc.sql(tables.in(INSERT))
+                .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
+                .param("places", messages.stream().map(place).toArray(String[]::new))
+                .param("otherPlaces", messages.stream().map(otherPlace).toArray(String[]::new))
+                .param("sources", messages.stream().map(Identity::storedSource).toArray(String[]::new))
+                .query((row, number) -> new Identity(row.getString(1), row.getString(2)))
+                .set();
+        return messages.stream()
+                .filter(message -> rows.contains(new Identity(message.storedSource(), place.apply(message))))
+                .toList();
+    }
+
+    /// Kafka allows names that no column holds. A digest of 64 characters stands for those.
+    private static String fit(String name, int maxChars) {
+        return name.codePointCount(0, name.length()) <= maxChars && name.indexOf('\0') < 0 ? name : sha256(name);
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
     }
 }

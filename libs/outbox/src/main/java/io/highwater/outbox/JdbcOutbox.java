@@ -1,13 +1,15 @@
 package io.highwater.outbox;
 
 import io.highwater.contracts.MessageType;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.TransactionGuard;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The outbox as a table of the service's own database, `outbox_event`.
@@ -15,26 +17,57 @@ public final class JdbcOutbox implements Outbox {
     private static final String INSERT = """
         INSERT INTO outbox_event
             (id, topic, message_key, type, source, subject, payload, traceparent, tracestate, correlation_id,
-             causation_id)
+             causation_id%1$s)
         SELECT id::uuid, topic, message_key, type, :source, subject, payload, traceparent, tracestate, correlation_id,
-            causation_id
+            causation_id%1$s
         FROM unnest(:ids, :topics, :keys, :types, :subjects, :payloads, :traceparents, :tracestates, :correlationIds,
-                :causationIds)
+                :causationIds, :headers)
             AS message (id, topic, message_key, type, subject, payload, traceparent, tracestate, correlation_id,
-                causation_id)\
+                causation_id, headers)\
         """;
 
     private final JdbcClient jdbc;
-    private final JsonMapper json;
+    private final String insert;
+    private final String insertWithHeaders;
+    private final Consumer<String> requireTransaction;
+    private final PayloadWriter payloads;
     private final TraceContext traces;
     private final String source;
     private final Clock clock;
     private final BatchWriter<Row> rows = new BatchWriter<>(this::insert);
 
     /// @param source the producer's name in every message, `/order-service`
+    public JdbcOutbox(
+            JdbcClient jdbc,
+            Tables tables,
+            TransactionGuard guard,
+            PayloadWriter payloads,
+            TraceContext traces,
+            String source,
+            Clock clock) {
+        this(jdbc, tables, guard::require, payloads, traces, source, clock);
+    }
+
+    /// @deprecated Without a [TransactionGuard], a transaction of another data source passes, and so does one that is
+    ///     just committed.
+    @Deprecated
     public JdbcOutbox(JdbcClient jdbc, JsonMapper json, TraceContext traces, String source, Clock clock) {
+        this(jdbc, Tables.DEFAULT, TransactionGuard::requireAny, new PayloadWriter(json, false), traces, source, clock);
+    }
+
+    private JdbcOutbox(
+            JdbcClient jdbc,
+            Tables tables,
+            Consumer<String> requireTransaction,
+            PayloadWriter payloads,
+            TraceContext traces,
+            String source,
+            Clock clock) {
         this.jdbc = jdbc;
-        this.json = json;
+        this.insert = tables.in(INSERT.formatted(""));
+        this.insertWithHeaders = tables.in(INSERT.formatted(", headers"));
+        this.requireTransaction = requireTransaction;
+        this.payloads = payloads;
         this.traces = traces;
         this.source = source;
         this.clock = clock;
@@ -43,9 +76,8 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public UUID append(OutboxMessage message) {
         var type = typeOf(message.payload().getClass());
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("%s was appended to the outbox outside of a transaction".formatted(type));
-        }
+        requireTransaction.accept(type + " was appended to the outbox");
+        requireOrdinary(message.topic());
         var id = message.id() == null ? UuidV7.next(clock) : message.id();
         var trace = message.traceparent() == null ? traces.current() : new TraceContext.Headers(message.traceparent());
         rows.add(List.of(new Row(
@@ -54,11 +86,12 @@ public final class JdbcOutbox implements Outbox {
                 message.key(),
                 type,
                 message.subject() == null ? message.key() : message.subject(),
-                json.writeValueAsString(message.payload()),
+                payloads.write(message.payload(), type),
                 trace.traceparent(),
                 trace.tracestate(),
                 correlationId(message),
-                causationId(message))));
+                causationId(message),
+                HeaderColumn.of(message.headers()))));
         return id;
     }
 
@@ -72,10 +105,12 @@ public final class JdbcOutbox implements Outbox {
             @Nullable String traceparent,
             @Nullable String tracestate,
             @Nullable String correlationId,
-            @Nullable String causationId) {}
+            @Nullable String causationId,
+            @Nullable String headers) {}
 
     private void insert(List<Row> messages) {
-        jdbc.sql(INSERT)
+        // A table that was made by hand needs the column only when a message has headers.
+        jdbc.sql(messages.stream().anyMatch(row -> row.headers() != null) ? insertWithHeaders : insert)
                 .param("source", source)
                 .param("ids", column(messages, Row::id))
                 .param("topics", column(messages, Row::topic))
@@ -87,6 +122,7 @@ public final class JdbcOutbox implements Outbox {
                 .param("tracestates", column(messages, Row::tracestate))
                 .param("correlationIds", column(messages, Row::correlationId))
                 .param("causationIds", column(messages, Row::causationId))
+                .param("headers", column(messages, Row::headers))
                 .update();
     }
 
@@ -104,6 +140,13 @@ public final class JdbcOutbox implements Outbox {
         return message.causationId() != null
                 ? message.causationId()
                 : CurrentMessage.get().map(Envelope::id).orElse(null);
+    }
+
+    /// The table refuses other invalid names. These would pass, and end in the relay's quarantine.
+    private static void requireOrdinary(String topic) {
+        if (topic.startsWith("__") || topic.equals(".") || topic.equals("..")) {
+            throw new IllegalArgumentException("no message may be sent to the topic " + topic);
+        }
     }
 
     private static String typeOf(Class<?> payload) {

@@ -1,5 +1,6 @@
 package io.highwater.outbox;
 
+import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
 import java.util.Optional;
 
@@ -9,7 +10,11 @@ public final class MessageTypes {
 
     /// The wire name of a message class; empty when it carries none.
     public static Optional<String> of(Class<?> message) {
-        return Optional.ofNullable(message.getAnnotation(MessageType.class)).map(MessageType::value);
+        return Optional.ofNullable(message.getAnnotation(MessageType.class))
+                .map(MessageType::value)
+                .or(() -> message.isAnnotationPresent(Externalized.class)
+                        ? Optional.of(message.getSimpleName() + ".v1")
+                        : Optional.empty());
     }
 
     /// The name without its version: what stays the same over breaking changes.

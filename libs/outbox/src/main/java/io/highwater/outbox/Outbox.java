@@ -8,8 +8,8 @@ public interface Outbox {
     /// span.
     ///
     /// @return the id under which the message travels (`ce_id`)
-    /// @throws IllegalStateException without an active transaction: a change could be announced
-    ///     that is never stored
+    /// @throws IllegalStateException    without a transaction of the outbox's data source, or after its end
+    /// @throws IllegalArgumentException when a listener could not read the payload, or topic or headers are invalid
     UUID append(OutboxMessage message);
 
     /// Appends `payload`, whose class carries [io.highwater.contracts.MessageType].

@@ -1,5 +1,9 @@
 package io.highwater.outbox;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param correlationId names the business process (the order); that of the message being handled unless given
 /// @param causationId   id of the message that led to this one; the message being handled unless given
 /// @param traceparent   W3C trace context; the current span unless given
+/// @param headers       the application's own; see [#withHeader]
 public record OutboxMessage(
         String topic,
         String key,
@@ -21,29 +26,58 @@ public record OutboxMessage(
         @Nullable String subject,
         @Nullable String correlationId,
         @Nullable String causationId,
-        @Nullable String traceparent) {
+        @Nullable String traceparent,
+        Map<String, Object> headers) {
+
+    public OutboxMessage {
+        headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+        headers.forEach((name, value) -> Objects.requireNonNull(value, () -> "the header " + name + " is null"));
+    }
+
+    /// Without headers.
+    public OutboxMessage(
+            String topic,
+            String key,
+            Object payload,
+            @Nullable UUID id,
+            @Nullable String subject,
+            @Nullable String correlationId,
+            @Nullable String causationId,
+            @Nullable String traceparent) {
+        this(topic, key, payload, id, subject, correlationId, causationId, traceparent, Map.of());
+    }
 
     public static OutboxMessage of(String topic, String key, Object payload) {
         return new OutboxMessage(topic, key, payload, null, null, null, null, null);
     }
 
+    /// Sets a header of the record. All together may have 32 KiB as JSON.
+    ///
+    /// @param name  any but those that the outbox sets itself, such as `ce_id`
+    /// @param value a `String` is sent as UTF-8, a `byte[]` as it is, and anything else as spring-kafka sends it
+    public OutboxMessage withHeader(String name, Object value) {
+        var all = new LinkedHashMap<>(headers);
+        all.put(name, value);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, all);
+    }
+
     public OutboxMessage withId(UUID id) {
-        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, headers);
     }
 
     public OutboxMessage withSubject(String subject) {
-        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, headers);
     }
 
     public OutboxMessage withCorrelationId(String correlationId) {
-        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, headers);
     }
 
     public OutboxMessage withCausationId(String causationId) {
-        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, headers);
     }
 
     public OutboxMessage withTraceparent(String traceparent) {
-        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent);
+        return new OutboxMessage(topic, key, payload, id, subject, correlationId, causationId, traceparent, headers);
     }
 }

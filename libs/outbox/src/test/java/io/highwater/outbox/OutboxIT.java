@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.contracts.Externalized;
 import io.highwater.contracts.orders.ConfirmOrder;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -202,6 +205,40 @@ class OutboxIT {
         assertThatThrownBy(() -> append("order_commands", "", command))
                 .isInstanceOf(DataIntegrityViolationException.class);
     }
+
+    @Test
+    void whatCouldNotArriveIsRefused() {
+        var message = OutboxMessage.of("order_commands", "key", command);
+
+        assertThat(List.of(
+                        OutboxMessage.of("__internal", "key", command),
+                        OutboxMessage.of("order_commands", "key", new ConfirmOrder(null, null)),
+                        message.withHeader("ce_id", "1"),
+                        message.withHeader("large", "x".repeat(32_768))))
+                .allSatisfy(each -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> transactions.execute(_ -> outbox.append(each))));
+    }
+
+    @Test
+    void anExternalizedEventSharesTheFateOfItsTransaction(@Autowired ApplicationEventPublisher events) {
+        transactions.executeWithoutResult(_ -> events.publishEvent(new Shelved("kept")));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> transactions.executeWithoutResult(_ -> {
+                    events.publishEvent(new Shelved("undone"));
+                    events.publishEvent(new Shelved(null));
+                }))
+                .withMessageContaining("'shelf'");
+        assertThatIllegalStateException().isThrownBy(() -> events.publishEvent(new Shelved("outside")));
+
+        assertThat(jdbc.sql("SELECT topic, message_key FROM outbox_event WHERE type = 'Shelved.v1'")
+                        .query()
+                        .singleRow())
+                .containsEntry("topic", "outbox-test-shelves")
+                .containsEntry("message_key", "kept");
+    }
+
+    @Externalized(topic = "${spring.application.name}-shelves", key = "shelf")
+    record Shelved(String shelf) {}
 
     private UUID append(String topic, String key, Object payload) {
         return transactions.execute(_ -> outbox.append(topic, key, payload));

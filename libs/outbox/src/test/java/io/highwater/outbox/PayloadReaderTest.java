@@ -3,16 +3,22 @@ package io.highwater.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 class PayloadReaderTest {
@@ -61,12 +67,59 @@ class PayloadReaderTest {
                 .withStackTraceContaining(complaint);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ALWAYS", "NON_NULL", "NON_EMPTY"})
+    void nullsThatNoAnnotationRulesOutAreWrittenAndRead(JsonInclude.Include inclusion) {
+        var mapper = json.rebuild()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .changeDefaultPropertyInclusion(all -> all.withValueInclusion(inclusion))
+                .build();
+        var plain = new Plain(null, null, Arrays.asList(null, new Plain("a", null, null)));
+
+        for (var payload : List.of(plain, new Declared(null, Arrays.asList("a", null)))) {
+            var text = new PayloadWriter(mapper, true).write(payload, "Sample.v1");
+
+            assertThat(new PayloadReader(mapper).read(message(text), payload.getClass()))
+                    .isEqualTo(payload);
+        }
+    }
+
+    @Test
+    void onlyANullableFieldMayBeAbsent() {
+        assertThat(reader.read(message("{\"fullName\": null, \"parts\": []}"), Plain.class))
+                .isEqualTo(new Plain(null, null, List.of()));
+        assertThatExceptionOfType(UndecodableMessageException.class)
+                .isThrownBy(() -> reader.read(message("{\"full_name\": \"a\", \"parts\": []}"), Plain.class))
+                .withMessageContaining("fullName");
+    }
+
+    @Test
+    void whatCannotBeReadBackIsWrittenOnlyOnRequest() {
+        var payload = new Drawing(new Circle(1));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new PayloadWriter(json, true).write(payload, "Drawing.v1"))
+                .withMessageContaining("Shape");
+        assertThat(new PayloadWriter(json, false).write(payload, "Drawing.v1")).contains("radius");
+    }
+
     private static Envelope message(String payload) {
         var bytes = payload.getBytes(UTF_8);
         return new Envelope("1", "Sample.v1", "", "", Instant.EPOCH, "1", "", "", "key", bytes, "topic", 0, 0);
     }
 
     record Sample(String name, @Nullable String note, List<Tag> tags, int count) {}
+
+    @NullUnmarked
+    record Plain(String fullName, @Nullable String note, List<Plain> parts) {}
+
+    record Declared(@jakarta.annotation.Nullable String note, List<@Nullable String> words) {}
+
+    interface Shape {}
+
+    record Circle(int radius) implements Shape {}
+
+    record Drawing(Shape shape) {}
 
     record Tag(String label) {}
 }

@@ -10,6 +10,8 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.SchemaSettings;
 import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.TransactionGuard;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
@@ -62,14 +64,14 @@ public final class SagaAutoConfiguration {
 
     /// @param migrated is there when the tables are
     @Bean
-    SagaStore highwaterSagaStore(DataSource dataSource, Schemas migrated) {
-        return new SagaStore(dataSource);
+    SagaStore highwaterSagaStore(DataSource dataSource, Tables tables, Schemas migrated) {
+        return new SagaStore(dataSource, tables);
     }
 
     /// @param migrated is there when the tables are
     @Bean
-    SagaViews highwaterSagaViews(DataSource dataSource, Schemas migrated) {
-        return new SagaViews(dataSource);
+    SagaViews highwaterSagaViews(DataSource dataSource, Tables tables, Schemas migrated) {
+        return new SagaViews(dataSource, tables);
     }
 
     @Bean
@@ -95,6 +97,7 @@ public final class SagaAutoConfiguration {
             ApplicationEventPublisher application,
             DataSource dataSource,
             PlatformTransactionManager transactions,
+            TransactionGuard guard,
             ObjectProvider<SagaOutlet.Counter> counter,
             ObjectProvider<TraceContext> traces,
             ObjectProvider<SagaTrace.Spans> spans) {
@@ -109,7 +112,7 @@ public final class SagaAutoConfiguration {
                 traces.getIfUnique(() -> TraceContext.NONE),
                 spans.getIfUnique(() -> SagaTrace.Spans.NONE),
                 settings.businessKeyName());
-        return new Sagas(definitions, store, outlet, trace, new TransactionTemplate(transactions), clock);
+        return new Sagas(definitions, store, outlet, trace, new TransactionTemplate(transactions), guard, clock);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.transaction.TransactionGuard;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
@@ -17,10 +18,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Starts, cancels and operates sagas. State, timeline and commands are stored in one transaction: the caller's, if it
-/// has one. To read sagas, use [io.highwater.saga.store.SagaViews].
+/// has one. One that has ended, or is of another data source, is refused with an [IllegalStateException].
+/// To read sagas, use [io.highwater.saga.store.SagaViews].
 ///
 /// Thread-safety: any thread, and any number of instances on one database.
 public final class Sagas {
@@ -32,6 +36,7 @@ public final class Sagas {
     private final SagaOutlet outlet;
     private final SagaTrace trace;
     private final TransactionOperations transactions;
+    private final TransactionGuard guard;
     private final Clock clock;
 
     Sagas(
@@ -40,12 +45,14 @@ public final class Sagas {
             SagaOutlet outlet,
             SagaTrace trace,
             TransactionOperations transactions,
+            TransactionGuard guard,
             Clock clock) {
         this.definitions = definitions;
         this.store = store;
         this.outlet = outlet;
         this.trace = trace;
         this.transactions = transactions;
+        this.guard = guard;
         this.clock = clock;
     }
 
@@ -69,7 +76,7 @@ public final class Sagas {
                             definition.dataType().getName(),
                             data.getClass().getName()));
         }
-        return transactions.execute(transaction -> start(definition, businessKey, data));
+        return inTransaction(() -> start(definition, businessKey, data));
     }
 
     /// Asks a saga to compensate. Once its pivot is sent, the request is only noted in its timeline.
@@ -77,15 +84,15 @@ public final class Sagas {
     /// @param reason for people
     /// @return the state after that; empty when there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
-        return transactions.execute(transaction ->
-                store.lock(type, businessKey).map(saga -> move(saga, new SagaEvent.CancelRequested(reason))));
+        return inTransaction(
+                () -> store.lock(type, businessKey).map(saga -> move(saga, new SagaEvent.CancelRequested(reason))));
     }
 
     /// Does what an operator asks for, if the state of the saga allows it.
     ///
     /// @return empty when there is no such saga
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
-        return transactions.execute(transaction -> store.lock(sagaId).map(saga -> {
+        return inTransaction(() -> store.lock(sagaId).map(saga -> {
             var decision = decide(saga, operation);
             if (decision instanceof Moved moved) {
                 trace.goOn(saga, "saga " + operation.action(), () -> store(saga, moved));
@@ -111,6 +118,14 @@ public final class Sagas {
                 : running(saga, definitions.toRun(saga)).on(event, now());
         store(saga, moved);
         return moved.state();
+    }
+
+    /// The outbox would refuse too, but only when the saga is already written.
+    private <T> T inTransaction(Supplier<T> change) {
+        if (TransactionSynchronizationManager.isActualTransactionActive()) {
+            guard.require("a saga was changed");
+        }
+        return transactions.execute(transaction -> change.get());
     }
 
     private <D> UUID start(SagaDefinition<D> definition, String businessKey, Object data) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
@@ -24,6 +25,7 @@ import io.highwater.saga.engine.TripSaga.SeatBooked;
 import io.highwater.saga.engine.TripSaga.SeatCancelled;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.web.SagaEndpointsAutoConfiguration;
 import io.highwater.testing.TestDatabase;
@@ -40,6 +42,8 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -120,6 +124,40 @@ class SagasIT {
         JDBC.sql("UPDATE saga_instance SET data = '{\"traveller\": {\"name\": \"ada\"}}'")
                 .update();
         assertRefused(application(V1), "whose class Trip cannot read the data of saga");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"saga_instance", "saga_log"})
+    void aTableOfTheApplicationIsRefusedAndOtherNamesAvoidIt(String table) {
+        JDBC.sql("CREATE SCHEMA with_%1$s CREATE TABLE %1$s (saga_id uuid)".formatted(table))
+                .update();
+        var beside = application(V1).withPropertyValues("highwater.schema.name=with_" + table);
+
+        assertRefused(beside, "The table %s is not the one of".formatted(table));
+        beside.withPropertyValues("highwater.schema.table-prefix=hw_").run(app -> {
+            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            app.getBean(Sagas.class).cancel("trip", "a", "ill");
+            app.getBean(DueSagas.class).scan();
+            assertThat(app.getBean(SagaViews.class).load()).hasSize(1);
+            reply(app, id, new SeatCancelled(), new CalledOff());
+
+            assertThat(app.getBean(SagaViews.class).timeline(id)).isNotEmpty();
+            assertThat(app.getBean(SagaStore.class)
+                            .deleteEndedBefore(Instant.now().plusSeconds(60), 9))
+                    .isEqualTo(1);
+        });
+    }
+
+    @Test
+    void aStartAfterTheCallersCommitLeavesNoSaga() {
+        application(V1).run(app -> {
+            var transactions = new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
+
+            assertThatThrownBy(() -> transactions.executeWithoutResult(
+                            _ -> AfterCommit.run(() -> app.getBean(Sagas.class).start("trip", "a", ADA))))
+                    .hasMessageContaining("has ended");
+            assertThat(app.getBean(SagaViews.class).get("trip", "a")).isEmpty();
+        });
     }
 
     @Test

@@ -5,10 +5,11 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.validation.constraints.Min;
 import java.util.List;
+import org.springframework.data.domain.AbstractAggregateRoot;
 
 /// A title, with the copies that are on the shelf.
 @Entity
-class Book {
+class Book extends AbstractAggregateRoot<Book> {
     @Id
     private long id;
 
@@ -27,6 +28,11 @@ class Book {
     /// Returns the copies that are left. Less than none is refused at the commit.
     int lend() {
         return --copies;
+    }
+
+    void takeBack(String reader) {
+        copies++;
+        registerEvent(new BookReturned(id, reader));
     }
 
     void note(String reader) {

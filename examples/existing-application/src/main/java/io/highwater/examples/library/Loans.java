@@ -3,11 +3,12 @@ package io.highwater.examples.library;
 import io.highwater.outbox.Outbox;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What was added: an event that leaves with its transaction, and a listener that handles it once.
+/// What was added: events that leave with their transactions, and a listener that handles one of them once.
 @RestController
 class Loans {
     private final Books books;
@@ -24,6 +25,14 @@ class Loans {
         var left = books.existing(bookId).lend();
         outbox.append("loans", reader, new BookLent(bookId, reader));
         return left;
+    }
+
+    @DeleteMapping("/books/{bookId}/loans/{reader}")
+    @Transactional
+    public void takeBack(@PathVariable long bookId, @PathVariable String reader) {
+        var book = books.existing(bookId);
+        book.takeBack(reader);
+        books.save(book);
     }
 
     @KafkaListener(groupId = "readers", topics = "loans")

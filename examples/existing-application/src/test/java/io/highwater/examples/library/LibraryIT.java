@@ -66,6 +66,16 @@ class LibraryIT {
     }
 
     @Test
+    void theEventOfAnAggregateIsPublishedWhenItIsSaved(EmbeddedBroker broker, @Autowired Books books) {
+        http.delete().uri("/books/1/loans/bob").exchange().expectStatus().isOk();
+        var book = books.existing(1);
+        book.takeBack("bob");
+        books.save(book); // in no transaction but the repository's
+
+        broker.published("loans").awaitMessages(new BookReturned(1, "bob"), new BookReturned(1, "bob"));
+    }
+
+    @Test
     void aLoanThatIsRefusedAtTheCommitIsNotPublished(EmbeddedBroker broker) {
         http.post().uri("/books/2/loans/ann").exchange().expectStatus().isEqualTo(500);
 

@@ -148,7 +148,7 @@ final class BatchHandler {
     /// Notes the messages in the inbox, and leaves out those that it had.
     private List<Message> withoutRepetitions(List<Message> messages) {
         var ids = messages.stream().filter(Message::once).map(Message::id).toList();
-        var unknown = surroundings.inbox().accept(group, ids);
+        var unknown = surroundings.inbox().acceptAll(group, ids);
         var open = new ArrayList<Message>();
         for (var message : messages) {
             if (!message.once() || unknown.remove(message.id())) {
@@ -187,8 +187,8 @@ final class BatchHandler {
     }
 
     private record Message(ConsumerRecord<byte[], byte[]> record, Envelope envelope, Object payload, boolean once) {
-        String id() {
-            return envelope.id();
+        Inbox.Identity id() {
+            return Inbox.Identity.of(envelope);
         }
     }
 

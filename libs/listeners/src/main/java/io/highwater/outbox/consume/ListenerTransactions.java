@@ -1,6 +1,8 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.transaction.TransactionGuard;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +27,34 @@ final class ListenerTransactions {
     private final DataSource database;
     private final JdbcClient jdbc;
     private final CommitCheck commitCheck;
+    private final TransactionGuard guard;
     private final HandlerTimeout timeout;
 
-    ListenerTransactions(PlatformTransactionManager manager, DataSource database, HandlerTimeout timeout) {
+    ListenerTransactions(
+            PlatformTransactionManager manager, DataSource database, TransactionGuard guard, HandlerTimeout timeout) {
         this.transactions = new TransactionTemplate(manager);
         this.database = database;
         this.jdbc = JdbcClient.create(database);
         this.commitCheck = new CommitCheck(jdbc);
+        this.guard = guard;
         this.timeout = timeout;
     }
 
     HandlerTimeout timeout() {
         return timeout;
+    }
+
+    /// @throws SetupException unless the manager's transactions are of the inbox's database
+    void checkManager() {
+        transactions.executeWithoutResult(transaction -> requireOwnTransaction());
+    }
+
+    /// Otherwise the inbox would keep a message whose handler is rolled back.
+    private void requireOwnTransaction() {
+        if (!guard.isOwnTransaction()) {
+            throw new SetupException("The primary transaction manager is not that of the primary data source:"
+                    + " mark both of the inbox's database as @Primary.");
+        }
     }
 
     /// Throws unless the transaction is known to be committed, or `work` has asked for the rollback.
@@ -47,6 +65,7 @@ final class ListenerTransactions {
         var completion = new Completion(run);
         try (run) {
             transactions.executeWithoutResult(transaction -> {
+                requireOwnTransaction();
                 TransactionSynchronizationManager.registerSynchronization(completion);
                 completion.backend = Backend.of(DataSourceUtils.getConnection(database));
                 run.uses(completion.backend);

@@ -8,8 +8,11 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.outage.OutageLog;
 import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.SchemaSettings;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.TransactionGuard;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -38,6 +41,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
@@ -61,12 +65,12 @@ public final class ListenersAutoConfiguration {
 
     @Bean
     Schema highwaterInboxSchema() {
-        return new Schema("inbox", "inbox_message", List.of("io/highwater/outbox/schema/1-inbox.sql"));
+        return Inbox.SCHEMA;
     }
 
     @Bean
-    Inbox highwaterInbox(DataSource dataSource) {
-        return new Inbox(JdbcClient.create(dataSource));
+    Inbox highwaterInbox(DataSource dataSource, Tables tables) {
+        return new Inbox(JdbcClient.create(dataSource), tables);
     }
 
     @Bean
@@ -118,6 +122,7 @@ public final class ListenersAutoConfiguration {
             KafkaClients clients,
             HandlerTimeout timeout,
             PlatformTransactionManager transactionManager,
+            TransactionGuard guard,
             ObjectProvider<ObservationRegistry> observations,
             ListenerSettings settings,
             Environment environment) {
@@ -126,7 +131,7 @@ public final class ListenersAutoConfiguration {
                     "Typed listeners need the transaction manager of the database, but the primary one is Kafka's:"
                             + " mark the database's as @Primary.");
         }
-        var transactions = new ListenerTransactions(transactionManager, dataSource, timeout);
+        var transactions = new ListenerTransactions(transactionManager, dataSource, guard, timeout);
         return new BatchHandler.Surroundings(
                 payloads,
                 inbox,
@@ -164,6 +169,25 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<Receiver> receivers,
             @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory) {
         return () -> receivers.orderedStream().forEach(factory::createContainer);
+    }
+
+    @Bean
+    StartCheck highwaterListenerCheck(
+            @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory,
+            ObjectProvider<KafkaListenerEndpointRegistry> registries,
+            BatchHandler.Surroundings surroundings,
+            SchemaSettings schema) {
+        return new StartCheck(() -> {
+            var typed = factory.typedContainers();
+            SharedGroups.refuse(
+                    typed,
+                    registries.stream()
+                            .flatMap(registry -> registry.getListenerContainers().stream())
+                            .toList());
+            if (!typed.isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
+                surroundings.transactions().checkManager();
+            }
+        });
     }
 
     @Bean

@@ -4,10 +4,12 @@ import io.highwater.outbox.Envelope;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,10 +23,11 @@ import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.adapter.MessagingMessageListenerAdapter;
 import org.springframework.kafka.support.SimpleKafkaHeaderMapper;
 import org.springframework.kafka.support.converter.MessagingMessageConverter;
-import org.springframework.messaging.support.MessageBuilder;
+import org.springframework.messaging.Message;
 
 /// Makes the containers of typed listeners. Each [Receiver], and each `@KafkaListener` whose methods take messages
 /// (records with a name on the wire), is fed by batches through a [BatchHandler].
@@ -41,6 +44,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private final Backlog backlog;
     private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
+    private final List<MessageListenerContainer> typed = new ArrayList<>();
     private @Nullable ApplicationContext application;
 
     /// @param concurrency consumers of each listener
@@ -59,6 +63,11 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         this.application = application;
     }
 
+    /// Also those that the application starts itself.
+    List<MessageListenerContainer> typedContainers() {
+        return List.copyOf(typed);
+    }
+
     /// Containers that are to be started as soon as their topics are there.
     List<ConcurrentMessageListenerContainer<byte[], byte[]>> waitingForTopics() {
         return List.copyOf(waiting);
@@ -73,24 +82,25 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
         var methods = (MethodKafkaListenerEndpoint<byte[], byte[]>) endpoint;
         var listener = listener(groupOf(endpoint), routes, preparationOf(methods.getBean()));
-        methods.setMessageHandlerMethodFactory(new EnvelopeArgument(Objects.requireNonNull(application)
+        methods.setMessageHandlerMethodFactory(new ListenerArguments(Objects.requireNonNull(application)
                 .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
                 .getMessageHandlerMethodFactory()));
         methods.setBatchListener(true);
-        methods.setBatchToRecordAdapter((converted, records, acknowledgment, consumer, method) -> listener.onMessages(
-                records,
-                Objects.requireNonNull(consumer),
-                (record, message, envelope) -> method.invoke(
-                        record,
-                        acknowledgment,
-                        consumer,
-                        MessageBuilder.withPayload(message).build())));
+        methods.setBatchToRecordAdapter((converted, records, acknowledgment, consumer, method) -> {
+            var byRecord = new IdentityHashMap<ConsumerRecord<?, ?>, Message<?>>();
+            IntStream.range(0, records.size()).forEach(index -> byRecord.put(records.get(index), converted.get(index)));
+            listener.onMessages(records, Objects.requireNonNull(consumer), (record, payload, envelope) -> {
+                var message = ListenerArguments.of(Objects.requireNonNull(byRecord.get(record)), record, payload);
+                method.invoke(record, acknowledgment, consumer, message);
+            });
+        });
         var container = super.createListenerContainer(endpoint);
         mapNoHeaders(container);
         return prepare(container, listener, endpoint.getConcurrency());
     }
 
     /// Spring converts all records of a batch before the first is handled, so one odd header would fail them all.
+    /// [ListenerArguments] maps them later.
     private static void mapNoHeaders(ConcurrentMessageListenerContainer<?, ?> container) {
         if (container.getContainerProperties().getMessageListener()
                 instanceof MessagingMessageListenerAdapter<?, ?> adapter) {
@@ -168,6 +178,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
         IdlePositions.commitFor(container, COMMIT_PERIOD);
         listener.lag().register(container, meters);
+        typed.add(container);
         if (container.isAutoStartup()) {
             container.setAutoStartup(false);
             waiting.add(container);

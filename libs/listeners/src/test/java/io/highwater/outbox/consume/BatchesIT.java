@@ -11,6 +11,8 @@ import io.highwater.kafka.ClusterProbe;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.TestApplication;
+import io.highwater.outbox.transaction.TransactionGuard;
+import io.highwater.outbox.transaction.TransactionWatch;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -309,7 +311,11 @@ class BatchesIT {
     void aStatementThatOutlivesItsSocketDoesNotBlockTheNextAttempt() {
         var impatient = new DriverManagerDataSource(
                 TestDatabase.jdbcUrl("payments") + "?socketTimeout=1", "payments", "payments");
-        var attempts = new ListenerTransactions(new JdbcTransactionManager(impatient), impatient, timeout);
+        var attempts = new ListenerTransactions(
+                new JdbcTransactionManager(impatient),
+                impatient,
+                new TransactionGuard(impatient, new TransactionWatch()),
+                timeout);
 
         assertThatRuntimeException()
                 .isThrownBy(() -> attempts.execute(
@@ -507,7 +513,8 @@ class BatchesIT {
         var limited = new BatchHandler.Surroundings(
                 surroundings.payloads(),
                 surroundings.inbox(),
-                new ListenerTransactions(transactions, database, timeout),
+                new ListenerTransactions(
+                        transactions, database, new TransactionGuard(database, new TransactionWatch()), timeout),
                 surroundings.probe(),
                 surroundings.outages(),
                 surroundings.observations(),

@@ -43,6 +43,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.support.KafkaHeaders;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.Headers;
 
 /// From a record to its handler and back, over a broker.
 @SpringBootTest(classes = TestApplication.class)
@@ -242,6 +245,24 @@ class ListeningIT {
         awaitHandled("hello");
     }
 
+    @Test
+    void theSameIdFromAnotherSourceIsAnotherMessage() {
+        for (var source : List.of("north", "south", "north", "south")) {
+            send(id, "Note.v1", "{\"text\": \"%s\"}".formatted(source), Map.of("ce_source", source));
+        }
+        sendLast();
+
+        awaitHandled("north", "south", "last");
+    }
+
+    @Test
+    void aMethodGetsTheHeadersOfItsRecord() {
+        send(METHODS, id, "Greeting.v1", "{}", Map.of("tenant", "north", "contentType", "?", "replyChannel", "?"));
+        send(METHODS, id + "-2", "Greeting.v1", "{}");
+
+        awaitHandled("key north methods methods", "key null methods methods");
+    }
+
     private void awaitHandled(String... texts) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(handlers.handled).containsExactly(texts));
@@ -305,6 +326,9 @@ class ListeningIT {
     @MessageType("Question.v1")
     record Question(String text) {}
 
+    @MessageType("Greeting.v1")
+    record Greeting() {}
+
     sealed interface Answer {}
 
     @MessageType("Yes.v1")
@@ -330,6 +354,20 @@ class ListeningIT {
         @EveryDelivery
         void on(Question question) {
             handlers.handled.add(question.text());
+        }
+
+        @KafkaHandler
+        void on(
+                Greeting greeting,
+                @Header(KafkaHeaders.RECEIVED_KEY) byte[] key,
+                @Header(required = false) String tenant,
+                @Headers Map<String, Object> all) {
+            handlers.handled.add("%s %s %s %s"
+                    .formatted(
+                            new String(key, UTF_8),
+                            tenant,
+                            all.get(KafkaHeaders.RECEIVED_TOPIC),
+                            all.get(KafkaHeaders.GROUP_ID)));
         }
 
         @KafkaHandler

@@ -1,16 +1,21 @@
 package io.highwater.outbox.autoconfigure;
 
+import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.consume.ListenerConfiguration;
 import io.highwater.outbox.consume.ListenersAutoConfiguration;
 import io.highwater.outbox.housekeeping.Housekeeping;
 import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.housekeeping.OutboxDays;
+import io.highwater.outbox.housekeeping.OutboxUpkeep;
 import io.highwater.outbox.participant.OldSagaSteps;
 import io.highwater.outbox.participant.ParticipantAutoConfiguration;
 import io.highwater.outbox.participant.SagaStepSettings;
 import io.highwater.outbox.participant.SagaSteps;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.AutoCommit;
 import java.time.Clock;
+import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
@@ -33,20 +38,28 @@ public class OutboxAutoConfiguration {
     /// Only services that carry out steps have the table.
     @Bean
     @Lazy
-    OldSagaSteps oldSagaSteps(JdbcClient jdbc, SagaStepSettings settings, Clock clock) {
-        return new OldSagaSteps(jdbc, settings, clock);
+    OldSagaSteps oldSagaSteps(DataSource database, Tables tables, SagaStepSettings settings, Clock clock) {
+        return new OldSagaSteps(database, tables, settings, clock);
     }
 
     @Bean
     @Lazy
     @DependsOn("oldSagaSteps")
-    SagaSteps sagaSteps(JdbcClient jdbc, Outbox outbox, JsonMapper json, Clock clock) {
-        return new SagaSteps(jdbc, outbox, json, clock);
+    SagaSteps sagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
+        return new SagaSteps(jdbc, tables, outbox, json, clock);
     }
 
     @Bean
     Housekeeping housekeeping(
-            JdbcClient jdbc, PlatformTransactionManager transactions, HousekeepingSettings settings, Clock clock) {
-        return new Housekeeping(new OutboxDays(jdbc, new TransactionTemplate(transactions)), jdbc, settings, clock);
+            DataSource database,
+            Tables tables,
+            PlatformTransactionManager transactions,
+            HousekeepingSettings settings,
+            Clock clock) {
+        var jdbc = JdbcClient.create(database);
+        var days = new OutboxDays(jdbc, tables, new TransactionTemplate(transactions));
+        return new Housekeeping(
+                new OutboxUpkeep(days, settings.outboxRetention(), clock),
+                new Inbox(jdbc, tables).expiry(settings.inboxRetention(), clock).committedBy(new AutoCommit(database)));
     }
 }

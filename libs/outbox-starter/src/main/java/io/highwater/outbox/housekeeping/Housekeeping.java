@@ -13,8 +13,14 @@ public final class Housekeeping {
     private final Expiry inbox;
 
     public Housekeeping(OutboxDays days, JdbcClient jdbc, HousekeepingSettings settings, Clock clock) {
-        this.outbox = new OutboxUpkeep(days, settings.outboxRetention(), clock);
-        this.inbox = new Inbox(jdbc).expiry(settings.inboxRetention(), clock);
+        this(
+                new OutboxUpkeep(days, settings.outboxRetention(), clock),
+                new Inbox(jdbc).expiry(settings.inboxRetention(), clock));
+    }
+
+    public Housekeeping(OutboxUpkeep outbox, Expiry inbox) {
+        this.outbox = outbox;
+        this.inbox = inbox;
     }
 
     public void run() {

@@ -2,6 +2,7 @@ package io.highwater.outbox.boot;
 
 import io.highwater.outbox.JdbcOutbox;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.PayloadWriter;
 import io.highwater.outbox.TraceContext;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -12,6 +13,11 @@ import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.SchemaSettings;
 import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.TableSettings;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.AutoCommit;
+import io.highwater.outbox.transaction.TransactionGuard;
+import io.highwater.outbox.transaction.TransactionWatch;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
@@ -32,6 +38,7 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,7 +46,12 @@ import tools.jackson.databind.json.JsonMapper;
 /// written by the application's `JsonMapper` if it has one.
 @AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnBean(DataSource.class)
-@EnableConfigurationProperties({OutboxSettings.class, SchemaSettings.class, HousekeepingSettings.class})
+@EnableConfigurationProperties({
+    OutboxSettings.class,
+    SchemaSettings.class,
+    TableSettings.class,
+    HousekeepingSettings.class
+})
 public final class JdbcOutboxAutoConfiguration {
     JdbcOutboxAutoConfiguration() {}
 
@@ -48,18 +60,38 @@ public final class JdbcOutboxAutoConfiguration {
         return OutboxTable.SCHEMA;
     }
 
+    @Bean
+    Tables highwaterTables(TableSettings settings) {
+        return settings.resolve();
+    }
+
+    @Bean
+    static TransactionWatch highwaterTransactionWatch() {
+        return new TransactionWatch();
+    }
+
+    @Bean
+    TransactionGuard highwaterTransactionGuard(DataSource dataSource, TransactionWatch watch) {
+        return new TransactionGuard(dataSource, watch);
+    }
+
     /// After Flyway, which refuses a database that has tables but not its history.
     @Bean
     @DependsOnDatabaseInitialization
     Schemas highwaterSchemas(
-            DataSource dataSource, List<Schema> declared, SchemaSettings settings, OutboxSettings outbox) {
-        var schemas = new Schemas(dataSource);
+            DataSource dataSource,
+            Tables tables,
+            List<Schema> declared,
+            SchemaSettings settings,
+            OutboxSettings outbox) {
+        var schemas = new Schemas(dataSource, tables, outbox.publication());
         if (settings.mode() == SchemaSettings.Mode.NONE) {
             return schemas;
         }
         var migrates = settings.mode() == SchemaSettings.Mode.MIGRATE;
+        declared.forEach(schemas::versionOf); // A start that meets a foreign table leaves nothing behind.
         declared.forEach(migrates ? schemas::migrate : schemas::validate);
-        var table = new OutboxTable(dataSource);
+        var table = new OutboxTable(dataSource, tables, outbox.publication());
         table.requireOwn();
         if (migrates) {
             table.restorePublication();
@@ -75,6 +107,8 @@ public final class JdbcOutboxAutoConfiguration {
     @DependsOn("highwaterSchemas")
     Outbox highwaterOutbox(
             DataSource dataSource,
+            Tables tables,
+            TransactionGuard guard,
             OutboxSettings settings,
             Environment environment,
             ObjectProvider<JsonMapper> json,
@@ -82,24 +116,36 @@ public final class JdbcOutboxAutoConfiguration {
             ObjectProvider<Clock> clock) {
         return new JdbcOutbox(
                 JdbcClient.create(dataSource),
-                json.getIfUnique(JsonMapper::shared),
+                tables,
+                guard,
+                new PayloadWriter(json.getIfUnique(JsonMapper::shared), settings.readBack()),
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
                 clock.getIfUnique(Clock::systemUTC));
+    }
+
+    /// One for a hierarchy of contexts, because a parent hears the events of its children.
+    @Bean
+    @ConditionalOnMissingBean
+    EventExternalizer highwaterEventExternalizer(ObjectProvider<Outbox> outbox, Environment environment) {
+        return new EventExternalizer(outbox::getObject, environment);
     }
 
     @Bean
     @DependsOn("highwaterSchemas")
     CleanupJob highwaterCleanup(
             DataSource dataSource,
+            Tables tables,
             HousekeepingSettings settings,
             ObjectProvider<Expiry> expiries,
             ObjectProvider<Clock> clock) {
-        var days = new OutboxDays(
-                JdbcClient.create(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)));
+        var transactions = new TransactionTemplate(new JdbcTransactionManager(dataSource));
+        transactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        var days = new OutboxDays(JdbcClient.create(dataSource), tables, transactions);
         var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
-        return new CleanupJob(Stream.<Runnable>concat(Stream.of(upkeep), expiries.orderedStream())
-                .toList());
+        var committed = expiries.orderedStream().map(expiry -> expiry.committedBy(new AutoCommit(dataSource)));
+        return new CleanupJob(
+                Stream.<Runnable>concat(Stream.of(upkeep), committed).toList());
     }
 
     /// For applications with Micrometer Tracing.

@@ -10,14 +10,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param source    Name of the producer in each message, of at most 64 characters. By default a slash and the
 ///                  application's name.
 /// @param relayRole Database role of the relay, which is granted access to the outbox. Empty if you grant it yourself.
+/// @param publication Name of the outbox's publication. By default outbox, or outbox_ and the schema if that is taken.
+/// @param readBack  Whether a payload is refused if a listener could not read it as the same class.
 @ConfigurationProperties("highwater.outbox")
 record OutboxSettings(
-        @Nullable String source, @DefaultValue("relay") String relayRole) {
+        @Nullable String source,
+        @DefaultValue("relay") String relayRole,
+        @DefaultValue("") String publication,
+        @DefaultValue("true") boolean readBack) {
     /// Width of `outbox_event.source`.
     private static final int MAX_SOURCE_CHARS = 64;
 
     String sourceOf(String application) {
-        var name = source == null ? "/" + application : source;
+        var name = source == null || source.isEmpty() ? "/" + application : source;
         if (name.length() > MAX_SOURCE_CHARS) {
             throw new SetupException(
                     "The source of messages, %s, has more than %s characters: set highwater.outbox.source."

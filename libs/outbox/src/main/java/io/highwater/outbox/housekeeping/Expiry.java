@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Deletes rows that ended long ago, so that a database does not grow for ever. Each transaction deletes a small
 /// portion and stays short. Declared as a bean, it is run hourly by the [CleanupJob].
@@ -35,6 +36,15 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
             throw new IllegalArgumentException(
                     "%s must be 0 or at least %s days".formatted(setting, SHORTEST.toDays()));
         }
+    }
+
+    /// This expiry with each portion run by `transactions`.
+    public Expiry committedBy(TransactionOperations transactions) {
+        return new Expiry(
+                rows,
+                keep,
+                clock,
+                (before, limit) -> transactions.execute(transaction -> portion.delete(before, limit)));
     }
 
     /// Does nothing while the database is down: the next run will do.

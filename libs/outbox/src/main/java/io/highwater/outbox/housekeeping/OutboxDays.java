@@ -1,5 +1,8 @@
 package io.highwater.outbox.housekeeping;
 
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.OutboxTable;
+import io.highwater.outbox.schema.Tables;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -15,19 +18,22 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// A day is dropped in two steps. When it is older than the retention, the current end of the write-ahead log is
 /// noted beside it: everything written that day lies before. It goes when every logical replication slot of the
-/// database has confirmed that position; without a slot nothing is dropped.
+/// database has confirmed that position. A slot does not tell which outbox it is for, so nothing is dropped while the
+/// database has fewer slots than outboxes.
 ///
 /// Several instances of a service may run this at once; all but one pass.
 public final class OutboxDays {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxDays.class);
     private static final int DAYS_AHEAD = 3;
-    private static final String PREFIX = "outbox_event_";
+    private static final String OUTBOX = "outbox_event";
     private static final Duration LOCK_PATIENCE = Duration.ofSeconds(2);
 
-    /// A lock id of our own ("outbox" in ASCII).
-    private static final long LOCK = 0x6f7574626f78L;
+    /// A lock id of our own ("outb" in ASCII). The other half of the key is the table.
+    private static final int LOCK = 0x6f757462;
 
     private final JdbcClient jdbc;
+    private final Tables tables;
+    private final Catalog catalog;
     private final TransactionOperations transactions;
     private final Duration lockPatience;
 
@@ -35,8 +41,18 @@ public final class OutboxDays {
         this(jdbc, transactions, LOCK_PATIENCE);
     }
 
+    public OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions) {
+        this(jdbc, tables, transactions, LOCK_PATIENCE);
+    }
+
     OutboxDays(JdbcClient jdbc, TransactionOperations transactions, Duration lockPatience) {
+        this(jdbc, Tables.DEFAULT, transactions, lockPatience);
+    }
+
+    private OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Duration lockPatience) {
         this.jdbc = jdbc;
+        this.tables = tables;
+        this.catalog = new Catalog(jdbc, tables);
         this.transactions = transactions;
         this.lockPatience = lockPatience;
     }
@@ -46,6 +62,7 @@ public final class OutboxDays {
     /// After a long stop of the service, rows lie in the default partition, which is never dropped. Their days are
     /// created, too, and take them over.
     public void createAhead(LocalDate today) {
+        catalog.requireOwn(OutboxTable.SCHEMA);
         var days = new TreeSet<>(strayDays());
         for (var day = today; !day.isAfter(today.plusDays(DAYS_AHEAD)); day = day.plusDays(1)) {
             days.add(day);
@@ -54,7 +71,7 @@ public final class OutboxDays {
     }
 
     private List<LocalDate> strayDays() {
-        return jdbc.sql("SELECT DISTINCT (created_at AT TIME ZONE 'UTC')::date FROM outbox_event_default")
+        return jdbc.sql("SELECT DISTINCT (created_at AT TIME ZONE 'UTC')::date FROM " + defaultPartition())
                 .query((row, number) -> row.getObject(1, LocalDate.class))
                 .list();
     }
@@ -62,9 +79,10 @@ public final class OutboxDays {
     private void create(LocalDate day) {
         try {
             transactions.executeWithoutResult(transaction -> {
-                if (lock() && !exists(tableOf(day))) {
+                var table = qualified(tableOf(day));
+                if (lock() && !exists(table)) {
                     boundTheWait();
-                    createWithRows(tableOf(day), startOf(day), startOf(day.plusDays(1)));
+                    createWithRows(table, startOf(day), startOf(day.plusDays(1)));
                 }
             });
         } catch (DataAccessException e) {
@@ -78,27 +96,29 @@ public final class OutboxDays {
 
     /// The relay does not see the rows move: only inserts into `outbox_event` are published.
     private void createWithRows(String table, String from, String until) {
+        var strays = defaultPartition();
         for (var statement : List.of(
-                "LOCK TABLE outbox_event_default",
+                "LOCK TABLE %4$s",
                 "CREATE TABLE %1$s (LIKE outbox_event INCLUDING DEFAULTS INCLUDING CONSTRAINTS)",
                 """
                 WITH stray AS (
-                    DELETE FROM outbox_event_default WHERE created_at >= '%2$s' AND created_at < '%3$s' RETURNING *)
+                    DELETE FROM %4$s WHERE created_at >= '%2$s' AND created_at < '%3$s' RETURNING *)
                 INSERT INTO %1$s SELECT * FROM stray\
                 """,
                 "ALTER TABLE outbox_event ATTACH PARTITION %1$s FOR VALUES FROM ('%2$s') TO ('%3$s')")) {
-            jdbc.sql(statement.formatted(table, from, until)).update();
+            jdbc.sql(tables.in(statement).formatted(table, from, until, strays)).update();
         }
     }
 
     /// Drops the days before `firstKept` that the relay has left behind, and returns their tables.
     public List<String> dropBefore(LocalDate firstKept) {
-        note(firstKept);
+        catalog.requireOwn(OutboxTable.SCHEMA);
+        transactions.executeWithoutResult(transaction -> note(firstKept));
         return transactions.execute(transaction -> lock() ? dropConfirmed() : List.<String>of());
     }
 
     private void note(LocalDate firstKept) {
-        jdbc.sql("""
+        jdbc.sql(tables.in("""
             INSERT INTO outbox_expired_day (table_name, end_lsn)
             SELECT child.relname, pg_current_wal_lsn()
             FROM pg_inherits
@@ -107,27 +127,31 @@ public final class OutboxDays {
                 AND child.relname ~ '^outbox_event_[0-9]{8}$'
                 AND child.relname < :first
             ON CONFLICT DO NOTHING\
-            """).param("first", tableOf(firstKept)).update();
+            """)).param("first", tableOf(firstKept)).update();
     }
 
+    /// A day that was detached, for an archive say, is no longer the outbox's.
     private List<String> dropConfirmed() {
         boundTheWait();
-        var tables = jdbc.sql("""
-            SELECT table_name FROM outbox_expired_day
-            WHERE end_lsn <= (
-                SELECT min(confirmed_flush_lsn) FROM pg_replication_slots
-                WHERE database = current_database() AND slot_type = 'logical'
-                HAVING bool_and(wal_status <> 'lost'))
-            ORDER BY table_name\
-            """).query((row, number) -> row.getString(1)).list();
-        for (var table : tables) {
-            jdbc.sql("DROP TABLE IF EXISTS " + table).update();
-            jdbc.sql("DELETE FROM outbox_expired_day WHERE table_name = :table")
-                    .param("table", table)
-                    .update();
+        var days = jdbc.sql(tables.in("""
+            WITH confirmed AS (
+                DELETE FROM outbox_expired_day WHERE end_lsn <= (
+                    SELECT min(confirmed_flush_lsn) FROM pg_replication_slots
+                    WHERE database = current_database() AND slot_type = 'logical'
+                    HAVING bool_and(wal_status <> 'lost') AND count(*) >= :outboxes)
+                RETURNING table_name)
+            SELECT inhrelid::regclass::text
+            FROM confirmed JOIN pg_class ON relname = table_name JOIN pg_inherits ON inhrelid = oid
+            WHERE inhparent = 'outbox_event'::regclass ORDER BY table_name\
+            """))
+                .param("outboxes", catalog.outboxes())
+                .query((row, number) -> row.getString(1))
+                .list();
+        for (var table : days) {
+            jdbc.sql("DROP TABLE " + table).update();
             LOG.atInfo().addKeyValue("table", table).log("dropped the outbox partition {}", table);
         }
-        return tables;
+        return days;
     }
 
     /// A statement that waits for the table, as behind the snapshot of a relay, would make every insert wait
@@ -138,7 +162,7 @@ public final class OutboxDays {
     }
 
     private boolean lock() {
-        return jdbc.sql("SELECT pg_try_advisory_xact_lock(:lock)")
+        return jdbc.sql(tables.in("SELECT pg_try_advisory_xact_lock(:lock, 'outbox_event'::regclass::int)"))
                 .param("lock", LOCK)
                 .query(Boolean.class)
                 .single();
@@ -151,8 +175,16 @@ public final class OutboxDays {
                 .single();
     }
 
-    private static String tableOf(LocalDate day) {
-        return PREFIX + day.format(DateTimeFormatter.BASIC_ISO_DATE);
+    private String defaultPartition() {
+        return qualified(tables.nameOf("outbox_event_default"));
+    }
+
+    private String qualified(String partition) {
+        return Tables.quoted(catalog.schemaOf(OUTBOX)) + "." + Tables.quoted(partition);
+    }
+
+    private String tableOf(LocalDate day) {
+        return tables.nameOf(OUTBOX) + "_" + day.format(DateTimeFormatter.BASIC_ISO_DATE);
     }
 
     private static String startOf(LocalDate day) {

@@ -9,86 +9,100 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /// The table of the outbox, and what the relay needs of it.
 public final class OutboxTable {
+    static final String NAME = "outbox_event";
+
     /// The outbox, its daily partitions, its publication, and the row that keeps the relay's slot moving.
-    public static final Schema SCHEMA =
-            new Schema("outbox", "outbox_event", List.of("io/highwater/outbox/schema/1-outbox.sql"));
+    public static final Schema SCHEMA = new Schema(
+            "outbox",
+            NAME,
+            List.of("io/highwater/outbox/schema/1-outbox.sql", "io/highwater/outbox/schema/2-outbox-headers.sql"),
+            1,
+            List.of(
+                    new Schema.Mark(
+                            1, NAME, "topic", "message_key", "subject", "traceparent", "tracestate", "causation_id"),
+                    new Schema.Mark(1, "outbox_expired_day", "table_name", "end_lsn"),
+                    new Schema.Mark(1, "relay_heartbeat", "id", "at"),
+                    new Schema.Mark(2, NAME, "headers")));
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTable.class);
 
     private static final String MAY_READ = """
         SELECT has_table_privilege(oid, 'outbox_event', 'SELECT')
             AND has_table_privilege(oid, 'relay_heartbeat', 'UPDATE')
-            AND has_schema_privilege(oid, current_schema(), 'USAGE')
+            AND has_schema_privilege(oid, :schema::text, 'USAGE')
         FROM pg_roles WHERE rolname = :role\
         """;
 
     private static final String GRANTS = """
         SELECT format('GRANT USAGE ON SCHEMA %2$I TO %1$I; GRANT SELECT ON outbox_event TO %1$I; '
-            'GRANT SELECT, INSERT, UPDATE ON relay_heartbeat TO %1$I', :role::text, current_schema())\
+            'GRANT SELECT, INSERT, UPDATE ON relay_heartbeat TO %1$I', :role::text, :schema::text)\
         """;
-
-    private static final String IS_PUBLISHED = """
-        SELECT EXISTS (SELECT FROM pg_publication WHERE pubname = 'outbox')
-            OR EXISTS (SELECT FROM pg_publication_tables WHERE schemaname = current_schema() AND tablename = 'outbox_event')\
-        """;
-
-    private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"
-            + " WITH (publish = 'insert', publish_via_partition_root = true)";
 
     private final JdbcTemplate statements;
     private final JdbcClient jdbc;
-    private final TransactionOperations transactions;
+    private final SetupTransactions transactions;
+    private final Tables tables;
+    private final Catalog catalog;
+    private final Publication publication;
 
     public OutboxTable(DataSource database) {
-        this.statements = new JdbcTemplate(database);
-        this.jdbc = JdbcClient.create(statements);
-        this.transactions = new TransactionTemplate(new JdbcTransactionManager(database));
+        this(database, Tables.DEFAULT, "");
     }
 
-    /// @throws SetupException when the table of this name is another one: the name is common
+    /// @param publication its name; empty to have one chosen
+    public OutboxTable(DataSource database, Tables tables, String publication) {
+        this.statements = new JdbcTemplate(database);
+        this.jdbc = JdbcClient.create(statements);
+        this.transactions = new SetupTransactions(database);
+        this.tables = tables;
+        this.catalog = new Catalog(jdbc, tables);
+        this.publication = new Publication(database, tables, publication);
+    }
+
+    /// @throws SetupException when the table of this name is another one, or this user may not read it
     public void requireOwn() {
+        catalog.requireOwn(SCHEMA);
         try {
-            statements.execute("SELECT message_key, traceparent FROM outbox_event, outbox_expired_day LIMIT 0");
+            statements.execute(tables.in("SELECT FROM outbox_event, outbox_expired_day LIMIT 0"));
         } catch (BadSqlGrammarException e) {
             throw new SetupException(
-                    "The table outbox_event is not the one of %s, or this user may not read it: rename it, or grant the privilege."
-                            .formatted(SCHEMA.scripts().getFirst()),
-                    e);
+                    tables.in("This user may not read outbox_event and outbox_expired_day: grant the privilege."), e);
         }
     }
 
-    /// Creates the publication again if it was dropped, and no other one has the table. A failure is logged.
+    /// Publishes the table again if no publication has it. A failure is logged.
     public void restorePublication() {
-        if (isPublished()) {
+        if (publication.exists()) {
             return;
         }
         try {
-            transactions.executeWithoutResult(transaction -> statements.execute(PUBLISH));
-            LOG.warn("The publication outbox was missing and is created again. The relay sends the rows that it"
-                    + " missed.");
-        } catch (DataAccessException e) { // not the owner, or another instance was faster
-            if (!isPublished()) {
-                LOG.warn("No relay can read the outbox until its owner runs: {}", PUBLISH);
-            }
+            transactions.run(() -> {
+                if (!publication.exists()) {
+                    publication.create();
+                    LOG.warn("The outbox was not published, and is now. The relay sends the rows that it missed.");
+                }
+            });
+        } catch (DataAccessException e) { // not the owner
+            LOG.warn("No relay can read the outbox until its owner runs: {}", publication.statement());
         }
     }
 
-    private boolean isPublished() {
-        return jdbc.sql(IS_PUBLISHED).query(Boolean.class).single();
+    /// Before a script that creates the publication `outbox`: drops the one that a dropped outbox has left behind.
+    ///
+    /// @throws SetupException when it is in use
+    public void freeUsualPublication() {
+        publication.freeUsualName();
     }
 
     /// Lets the relay's role read the outbox. Failing that, it logs what to do: messages are stored all the same.
     public void grantTo(String role) {
         if (mayRead(role).equals(Optional.of(false))) {
             try {
-                transactions.executeWithoutResult(transaction -> statements.execute(grantsFor(role)));
-            } catch (DataAccessException e) { // not the owner, or another instance is granting the same
+                transactions.run(() -> statements.execute(grantsFor(role)));
+            } catch (DataAccessException e) { // not the owner
                 LOG.atDebug().setCause(e).log("could not grant the relay's privileges");
             }
         }
@@ -110,10 +124,18 @@ public final class OutboxTable {
 
     /// Empty when there is no such role.
     private Optional<Boolean> mayRead(String role) {
-        return jdbc.sql(MAY_READ).param("role", role).query(Boolean.class).optional();
+        return jdbc.sql(tables.in(MAY_READ))
+                .param("schema", catalog.schemaOf(NAME))
+                .param("role", role)
+                .query(Boolean.class)
+                .optional();
     }
 
     private String grantsFor(String role) {
-        return jdbc.sql(GRANTS).param("role", role).query(String.class).single();
+        return jdbc.sql(tables.in(GRANTS))
+                .param("schema", catalog.schemaOf(NAME))
+                .param("role", role)
+                .query(String.class)
+                .single();
     }
 }

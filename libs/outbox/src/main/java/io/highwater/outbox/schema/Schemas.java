@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.highwater.outbox.outage.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,9 +14,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /// Brings the tables of the libraries up to date. Each library is migrated in one transaction, and instances that start
 /// together take turns. A database that is up to date is only read, so its user needs no privilege to create tables.
@@ -24,47 +22,65 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class Schemas {
     private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
 
-    private static final String HISTORY = "highwater_schema_history";
-
-    /// A lock id of our own ("hwschema" in ASCII).
-    private static final long LOCK = 0x6877736368656d61L;
-
     private final JdbcTemplate statements;
     private final JdbcClient jdbc;
-    private final TransactionOperations transactions;
+    private final SetupTransactions transactions;
+    private final Tables tables;
+    private final Catalog catalog;
+    private final Publication publication;
 
     public Schemas(DataSource database) {
+        this(database, Tables.DEFAULT, "");
+    }
+
+    /// @param publication the name for that of a new outbox; empty to have one chosen
+    public Schemas(DataSource database, Tables tables, String publication) {
         this.statements = new JdbcTemplate(database);
         this.jdbc = JdbcClient.create(statements);
-        this.transactions = new TransactionTemplate(new JdbcTransactionManager(database));
+        this.transactions = new SetupTransactions(database);
+        this.tables = tables;
+        this.catalog = new Catalog(jdbc, tables);
+        this.publication = new Publication(database, tables, publication);
+    }
+
+    /// How many of its scripts were applied.
+    ///
+    /// @throws SetupException when the database is no PostgreSQL, or another table has one of the schema's names
+    public int versionOf(Schema schema) {
+        requirePostgres();
+        return catalog.versionOf(schema);
     }
 
     /// Applies the scripts that the database lacks. A database that is ahead, during a rolling upgrade, is left alone.
     ///
-    /// @throws SetupException when the database is no PostgreSQL, or refuses a script
+    /// @throws SetupException as [#versionOf] does, or when the database refuses a required script
     public void migrate(Schema schema) {
-        requirePostgres();
-        if (versionOf(schema) >= schema.scripts().size()) {
+        var version = versionOf(schema);
+        if (version >= schema.scripts().size()) {
             return;
         }
-        transactions.executeWithoutResult(transaction -> {
-            // Whatever the pool's default: the statement after the lock must see what its last holder did.
-            statements.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            statements.execute("SELECT pg_advisory_xact_lock(%s)".formatted(LOCK));
-            for (int version = versionOf(schema) + 1;
-                    version <= schema.scripts().size();
-                    version++) {
-                apply(schema, version);
+        try {
+            transactions.run(() -> applyMissing(schema));
+        } catch (SetupException e) {
+            if (version < schema.required()) {
+                throw e;
             }
-        });
+            LOG.warn("{}", e.getMessage());
+        }
     }
 
-    /// @throws SetupException when the database is no PostgreSQL, or lacks the schema's table
+    /// Logs the later scripts that were not applied.
+    ///
+    /// @throws SetupException as [#versionOf] does, or when the database lacks the schema's tables
     public void validate(Schema schema) {
-        requirePostgres();
-        if (!exists(schema.table())) {
+        var version = versionOf(schema);
+        var missing = schema.scripts().stream().skip(version).collect(Collectors.joining(" and "));
+        if (version == 0) {
             throw new SetupException("The table %s does not exist: apply %s, or set highwater.schema.mode=migrate."
-                    .formatted(schema.table(), String.join(" and ", schema.scripts())));
+                    .formatted(tables.in(schema.table()), missing));
+        }
+        if (!missing.isEmpty() && !schema.marks().isEmpty()) {
+            LOG.warn("The tables of the {} are not up to date: apply {}.", schema.name(), missing);
         }
     }
 
@@ -78,31 +94,24 @@ public final class Schemas {
         }
     }
 
-    private int versionOf(Schema schema) {
-        if (!exists(schema.table())) {
-            return 0;
+    private void applyMissing(Schema schema) {
+        for (int version = catalog.versionOf(schema) + 1;
+                version <= schema.scripts().size();
+                version++) {
+            apply(schema, version);
         }
-        return exists(HISTORY)
-                ? jdbc.sql("SELECT coalesce(max(version), 1) FROM highwater_schema_history WHERE name = :name")
-                        .param("name", schema.name())
-                        .query(Integer.class)
-                        .single()
-                : 1;
-    }
-
-    /// Not by `to_regclass`, which answers from a cache that an advisory lock does not refresh.
-    private boolean exists(String table) {
-        return jdbc.sql("""
-            SELECT EXISTS (
-                SELECT FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
-                WHERE relname = :table AND nspname = ANY (current_schemas(false)))\
-            """).param("table", table).query(Boolean.class).single();
     }
 
     private void apply(Schema schema, int version) {
         var script = schema.scripts().get(version - 1);
         try {
-            statements.execute(new ClassPathResource(script).getContentAsString(UTF_8));
+            if (!tables.schema().isEmpty()) {
+                enter(tables.schema());
+            }
+            statements.execute(tables.in(repeatable(new ClassPathResource(script).getContentAsString(UTF_8))));
+            if (schema.equals(OutboxTable.SCHEMA) && version == 1) {
+                publication.create();
+            }
             record(schema, version);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -118,17 +127,39 @@ public final class Schemas {
         LOG.atInfo().addKeyValue("script", script).log("migrated the tables of the {} with {}", schema.name(), script);
     }
 
+    /// Partitions and functions are created in the first schema of the search path.
+    private void enter(String name) {
+        // IF NOT EXISTS would need the privilege even if it does exist.
+        if (jdbc.sql("SELECT 1 FROM pg_namespace WHERE nspname = ?")
+                .param(name)
+                .query()
+                .optionalValue()
+                .isEmpty()) {
+            statements.execute("CREATE SCHEMA " + Tables.quoted(name));
+        }
+        statements.execute("SET LOCAL search_path = " + Tables.quoted(name));
+    }
+
+    /// Functions and publications outlive their tables, and released scripts cannot be changed. See [Publication].
+    private static String repeatable(String script) {
+        return script.replace("CREATE FUNCTION saga_log_", "CREATE OR REPLACE FUNCTION saga_log_")
+                .replaceAll("CREATE PUBLICATION outbox FOR TABLE outbox_event .*", "");
+    }
+
     private void record(Schema schema, int version) {
-        statements.execute("""
+        statements.execute(tables.in("""
             CREATE TABLE IF NOT EXISTS highwater_schema_history (
                 name       varchar(64) PRIMARY KEY,
                 version    integer     NOT NULL,
                 applied_at timestamptz NOT NULL DEFAULT now())\
-            """);
-        jdbc.sql("""
+            """));
+        jdbc.sql(tables.in("""
             INSERT INTO highwater_schema_history (name, version) VALUES (:name, :version)
             ON CONFLICT (name) DO UPDATE SET version = excluded.version, applied_at = now()\
-            """).param("name", schema.name()).param("version", version).update();
+            """))
+                .param("name", schema.name())
+                .param("version", version)
+                .update();
     }
 
     private static String firstLineOf(DataAccessException thrown) {

@@ -3,20 +3,27 @@ package io.highwater.outbox.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.housekeeping.CleanupJob;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,6 +159,110 @@ class SchemasIT {
     }
 
     @Test
+    void afterFlywaysCleanTheOutboxIsBackInItsPublication() {
+        with(database).run(this::assertAppends);
+        Flyway.configure().dataSource(database).cleanDisabled(false).load().clean();
+
+        with(database).run(this::assertAppends);
+
+        assertThat(publications()).containsExactly("outbox public.outbox_event");
+    }
+
+    @Test
+    void outboxesOfOneDatabaseKeepAPublicationEach() {
+        for (var schema : List.of("loans", "fees", "fees", "loans")) {
+            jdbc.sql("DROP SCHEMA IF EXISTS %1$s CASCADE; CREATE SCHEMA %1$s".formatted(schema))
+                    .update();
+            with(new DriverManagerDataSource(
+                            TestDatabase.jdbcUrl(name) + "?currentSchema=" + schema, "orders", "orders"))
+                    .run(this::assertAppends);
+        }
+
+        assertThat(publications()).containsExactly("outbox loans.outbox_event", "outbox_fees fees.outbox_event");
+    }
+
+    @Test
+    void aPublicationOfTheApplicationIsLeftAlone() {
+        jdbc.sql("CREATE TABLE letter (); CREATE PUBLICATION outbox FOR TABLE letter")
+                .update();
+
+        with(database).run(this::assertAppends);
+
+        assertThat(publications()).containsExactly("outbox public.letter", "outbox_public public.outbox_event");
+    }
+
+    @Test
+    void schemaAndNamesCanBeSet() {
+        jdbc.sql("CREATE TABLE outbox_event (aggregatetype text)").update();
+        var named = with(database)
+                .withPropertyValues(
+                        "highwater.schema.name=Loan-Service",
+                        "highwater.schema.table-prefix=hw_",
+                        "highwater.schema.tables.outbox=order",
+                        "highwater.outbox.publication=loans");
+
+        for (var mode : List.of("migrate", "migrate", "validate")) {
+            named.withPropertyValues("highwater.schema.mode=" + mode).run(context -> {
+                append(context);
+                context.getBean(CleanupJob.class).run();
+            });
+        }
+
+        assertThat(publications()).containsExactly("loans Loan-Service.order");
+        assertThat(texts("SELECT message_key FROM \"Loan-Service\".order")).hasSize(3);
+        assertThat(texts("SELECT tablename FROM pg_tables WHERE schemaname = 'public'"))
+                .containsExactly("outbox_event");
+        assertThat(texts("SELECT tablename FROM pg_tables WHERE schemaname = 'Loan-Service'"))
+                .hasSizeGreaterThanOrEqualTo(9)
+                .allMatch(table -> table.matches("hw_.*|order.*"));
+        asSuperuser(name, "SET ROLE relay; SELECT FROM \"Loan-Service\".order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name=a'b", "table-prefix=a;", "tables.inbox=Inbox", "tables.inbox=outbox_event"})
+    void anUnusableNameIsOneSentence(String setting) {
+        assertRefused(with(database).withPropertyValues("highwater.schema." + setting), "highwater.schema");
+    }
+
+    @Test
+    void theCleanupCommitsWhateverThePoolsDefaults() {
+        var pool = new HikariDataSource();
+        pool.setDataSource(database);
+        pool.setAutoCommit(false);
+        pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+        jdbc.sql("CREATE TABLE note AS SELECT 'old' AS text").update();
+        var notes = new Expiry(
+                "notes",
+                Duration.ofDays(1),
+                Clock.systemUTC(),
+                (_, _) -> new JdbcTemplate(pool).update("DELETE FROM note"));
+
+        with(pool).withBean(Expiry.class, () -> notes).run(context -> {
+            createOldDay();
+            context.getBean(CleanupJob.class).run();
+        });
+
+        assertThat(texts("SELECT text FROM note")).isEmpty();
+        assertThat(texts("SELECT table_name FROM outbox_expired_day")).containsExactly("outbox_event_20200101");
+    }
+
+    @Test
+    void aDayStaysWhileAnOutboxOfTheDatabaseHasNoRelay() {
+        with(database).withPropertyValues("highwater.schema.name=fees").run(this::append);
+        with(database).run(context -> {
+            createOldDay();
+            context.getBean(CleanupJob.class).run();
+            for (var slot : List.of("fees", "loans")) {
+                assertThat(texts("SELECT tablename FROM pg_tables")).contains("outbox_event_20200101");
+                asSuperuser(name, "SELECT pg_create_logical_replication_slot('%s', 'pgoutput')".formatted(slot));
+                context.getBean(CleanupJob.class).run();
+            }
+        });
+
+        assertThat(texts("SELECT tablename FROM pg_tables")).doesNotContain("outbox_event_20200101");
+    }
+
+    @Test
     void instancesThatStartTogetherApplyEachScriptOnce() throws Exception {
         Callable<Void> start = () -> {
             new Schemas(database).migrate(NOTES_2);
@@ -181,14 +292,33 @@ class SchemasIT {
                 .containsExactly("kept unknown");
     }
 
+    private void createOldDay() {
+        jdbc.sql("CREATE TABLE outbox_event_20200101 PARTITION OF outbox_event"
+                        + " FOR VALUES FROM ('2020-01-01Z') TO ('2020-01-02Z')")
+                .update();
+    }
+
+    private List<String> publications() {
+        return texts("SELECT format('%s %s.%s', pubname, schemaname, tablename) FROM pg_publication_tables ORDER BY"
+                + " pubname");
+    }
+
+    private List<String> texts(String query) {
+        return jdbc.sql(query).query(String.class).list();
+    }
+
+    private UUID append(AssertableApplicationContext context) {
+        return new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)))
+                .execute(_ -> context.getBean(Outbox.class).append("notes", "key", new Noted("hello")));
+    }
+
     private ApplicationContextRunner with(DataSource dataSource) {
         return application.withBean(DataSource.class, () -> dataSource);
     }
 
     private void assertAppends(AssertableApplicationContext context) {
         var dataSource = context.getBean(DataSource.class);
-        var id = new TransactionTemplate(new JdbcTransactionManager(dataSource))
-                .execute(_ -> context.getBean(Outbox.class).append("notes", "key", new Noted("hello")));
+        var id = append(context);
 
         assertThat(JdbcClient.create(dataSource)
                         .sql("SELECT payload FROM outbox_event WHERE id = ?")

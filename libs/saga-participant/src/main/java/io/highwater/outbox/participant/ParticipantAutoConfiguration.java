@@ -5,8 +5,8 @@ import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.Tables;
 import java.time.Clock;
-import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -27,21 +27,28 @@ public final class ParticipantAutoConfiguration {
 
     @Bean
     Schema highwaterSagaStepSchema() {
-        return new Schema("saga steps", "saga_step", List.of("io/highwater/outbox/schema/1-saga-steps.sql"));
+        return SagaSteps.SCHEMA;
     }
 
     @Bean
     SagaSteps highwaterSagaSteps(
-            DataSource dataSource, Outbox outbox, ObjectProvider<JsonMapper> json, ObjectProvider<Clock> clock) {
+            DataSource dataSource,
+            Tables tables,
+            Outbox outbox,
+            ObjectProvider<JsonMapper> json,
+            ObjectProvider<Clock> clock) {
         return new SagaSteps(
                 JdbcClient.create(dataSource),
+                tables,
                 outbox,
                 json.getIfUnique(JsonMapper::shared),
                 clock.getIfUnique(Clock::systemUTC));
     }
 
     @Bean
-    Expiry highwaterSagaStepExpiry(DataSource dataSource, SagaStepSettings settings, ObjectProvider<Clock> clock) {
-        return SagaSteps.expiry(JdbcClient.create(dataSource), settings.keep(), clock.getIfUnique(Clock::systemUTC));
+    Expiry highwaterSagaStepExpiry(
+            DataSource dataSource, Tables tables, SagaStepSettings settings, ObjectProvider<Clock> clock) {
+        return SagaSteps.expiry(
+                JdbcClient.create(dataSource), tables, settings.keep(), clock.getIfUnique(Clock::systemUTC));
     }
 }

@@ -6,6 +6,9 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.Tables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -29,6 +32,13 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
+    static final Schema SCHEMA = new Schema(
+            "saga steps",
+            "saga_step",
+            List.of("io/highwater/outbox/schema/1-saga-steps.sql"),
+            1,
+            List.of(new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at")));
+
     private static final String DEFAULT_TOPIC = "saga_replies";
 
     /// Width of `saga_step.step`.
@@ -38,13 +48,19 @@ public class SagaSteps {
     private static final String COMPENSATION = "undo:";
 
     private final JdbcClient jdbc;
+    private final Tables tables;
     private final Outbox outbox;
     private final JsonMapper json;
     private final Clock clock;
     private final BatchWriter<Done> replied = new BatchWriter<>(this::store);
 
     public SagaSteps(JdbcClient jdbc, Outbox outbox, JsonMapper json, Clock clock) {
+        this(jdbc, Tables.DEFAULT, outbox, json, clock);
+    }
+
+    public SagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
+        this.tables = tables;
         this.outbox = outbox;
         this.json = json;
         this.clock = clock;
@@ -52,20 +68,19 @@ public class SagaSteps {
 
     /// Forgets the steps that were carried out more than `keep` ago. A saga's id begins with the time of its start, so
     /// the primary key leads to them.
-    static Expiry expiry(JdbcClient jdbc, Duration keep, Clock clock) {
-        return new Expiry(
-                "steps of sagas",
-                keep,
-                clock,
-                (before, limit) -> jdbc.sql("""
-                    DELETE FROM saga_step WHERE ctid = ANY (ARRAY(
-                        SELECT ctid FROM saga_step WHERE saga_id < :firstKept AND done_at < :before
-                        ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
-                    """)
-                        .param("firstKept", UuidV7.firstAt(before))
-                        .param("before", before.atOffset(ZoneOffset.UTC))
-                        .param("limit", limit)
-                        .update());
+    static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
+        return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
+            new Catalog(jdbc, tables).requireOwn(SCHEMA);
+            return jdbc.sql(tables.in("""
+                DELETE FROM saga_step WHERE ctid = ANY (ARRAY(
+                    SELECT ctid FROM saga_step WHERE saga_id < :firstKept AND done_at < :before
+                    ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
+                """))
+                    .param("firstKept", UuidV7.firstAt(before))
+                    .param("before", before.atOffset(ZoneOffset.UTC))
+                    .param("limit", limit)
+                    .update();
+        });
     }
 
     /// As [#carryOut(String, UUID, String, Class, Supplier)], with the reply on the topic `saga_replies`.
@@ -122,7 +137,7 @@ public class SagaSteps {
 
     /// A second transaction with the same step waits here for the first.
     private boolean claim(UUID sagaId, String step) {
-        return jdbc.sql("INSERT INTO saga_step (saga_id, step) VALUES (:saga, :step) ON CONFLICT DO NOTHING")
+        return jdbc.sql(tables.in("INSERT INTO saga_step (saga_id, step) VALUES (:saga, :step) ON CONFLICT DO NOTHING"))
                         .param("saga", sagaId)
                         .param("step", step)
                         .update()
@@ -131,13 +146,13 @@ public class SagaSteps {
 
     /// The rows are there. An upsert needs no join, whose plan would depend on their number and be made for each call.
     private void store(List<Done> steps) {
-        jdbc.sql("""
+        jdbc.sql(tables.in("""
             INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)
             SELECT saga_id::uuid, step, reply_id::uuid, reply_type, reply
             FROM unnest(:sagas, :steps, :ids, :types, :replies) AS done (saga_id, step, reply_id, reply_type, reply)
             ON CONFLICT (saga_id, step) DO UPDATE
             SET reply_id = excluded.reply_id, reply_type = excluded.reply_type, reply = excluded.reply\
-            """)
+            """))
                 .param("sagas", column(steps, done -> done.sagaId().toString()))
                 .param("steps", column(steps, Done::step))
                 .param("ids", column(steps, done -> done.replyId().toString()))
@@ -157,10 +172,10 @@ public class SagaSteps {
     /// Empty for a step that is blocked.
     private Optional<Stored> stored(UUID sagaId, String step) {
         replied.flush(); // It may be one of this transaction.
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             SELECT reply_id, reply_type, reply FROM saga_step
             WHERE saga_id = :saga AND step = :step AND reply_id IS NOT NULL\
-            """)
+            """))
                 .param("saga", sagaId)
                 .param("step", step)
                 .query(Stored.class)

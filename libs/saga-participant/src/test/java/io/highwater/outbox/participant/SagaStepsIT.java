@@ -7,6 +7,8 @@ import io.highwater.contracts.MessageType;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.TableSettings;
+import io.highwater.outbox.schema.Tables;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -26,6 +28,9 @@ class SagaStepsIT {
     private static final DataSource DATABASE =
             new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
 
+    private static final Tables TABLES =
+            new TableSettings("hotel", "", new TableSettings.Names("", "", "", "", "step")).resolve();
+
     sealed interface HotelReply {}
 
     sealed interface BookingReply extends HotelReply {}
@@ -40,12 +45,12 @@ class SagaStepsIT {
     private final List<OutboxMessage> sent = new ArrayList<>();
     private final List<HotelReply> undone = new ArrayList<>();
     private final SagaSteps steps =
-            new SagaSteps(JdbcClient.create(DATABASE), this::append, JsonMapper.shared(), Clock.systemUTC());
+            new SagaSteps(JdbcClient.create(DATABASE), TABLES, this::append, JsonMapper.shared(), Clock.systemUTC());
     private int bookings;
 
     @BeforeAll
     static void createTheTable() {
-        new Schemas(DATABASE).migrate(new ParticipantAutoConfiguration().highwaterSagaStepSchema());
+        new Schemas(DATABASE, TABLES, "").migrate(new ParticipantAutoConfiguration().highwaterSagaStepSchema());
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.highwater.saga.store;
 
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.schema.Catalog;
 import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.TimelineEntry;
 import java.sql.Types;
@@ -32,14 +34,25 @@ public final class SagaStore {
     public static final Schema SCHEMA = new Schema(
             "sagas",
             "saga_instance",
-            List.of("io/highwater/saga/schema/1-sagas.sql", "io/highwater/saga/schema/2-versions.sql"));
+            List.of("io/highwater/saga/schema/1-sagas.sql", "io/highwater/saga/schema/2-versions.sql"),
+            2,
+            List.of(
+                    new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
+                    new Schema.Mark(1, "saga_log", "n", "saga_id", "at", "what", "actor", "step", "detail"),
+                    new Schema.Mark(2, "saga_instance", "version", "outline")));
 
     private final NamedParameterJdbcTemplate batches;
     private final JdbcClient jdbc;
+    private final Tables tables;
     private final BatchWriter<SqlParameterSource> states = new BatchWriter<>(this::update);
     private final BatchWriter<Line> timelines = new BatchWriter<>(this::insert);
 
     public SagaStore(DataSource database) {
+        this(database, Tables.DEFAULT);
+    }
+
+    public SagaStore(DataSource database, Tables tables) {
+        this.tables = tables;
         this.batches = new NamedParameterJdbcTemplate(new JdbcTemplate(database));
         this.jdbc = JdbcClient.create(batches);
     }
@@ -57,32 +70,36 @@ public final class SagaStore {
                 .addValue("key", saga.businessKey())
                 .addValue("data", saga.data())
                 .addValue("traceparent", saga.traceparent());
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
                 wake_at, traceparent, started_at, updated_at)
             VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
                 :wakeAt::timestamptz, :traceparent, :now, :now)
             ON CONFLICT (type, business_key) DO NOTHING\
-            """).paramSource(row).update() == 1;
+            """)).paramSource(row).update() == 1;
     }
 
     public Optional<StoredSaga> lock(UUID sagaId) {
-        return current(jdbc.sql(Columns.SELECT_SAGA + "WHERE saga_id = :id FOR NO KEY UPDATE")
+        return current(jdbc.sql(tables.in(Columns.SELECT_SAGA + "WHERE saga_id = :id FOR NO KEY UPDATE"))
                 .param("id", sagaId));
     }
 
     public Optional<StoredSaga> lock(String type, String businessKey) {
-        return current(jdbc.sql(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key FOR NO KEY UPDATE")
+        return current(jdbc.sql(
+                        tables.in(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key FOR NO KEY UPDATE"))
                 .param("type", type)
                 .param("key", businessKey));
     }
 
     /// The saga that is due for the longest time, passing over those that others have locked.
     public Optional<UUID> lockNextDue(Instant now) {
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             SELECT saga_id FROM saga_instance WHERE wake_at <= :now ORDER BY wake_at LIMIT 1
             FOR NO KEY UPDATE SKIP LOCKED\
-            """).param("now", Columns.time(now)).query(UUID.class).optional();
+            """))
+                .param("now", Columns.time(now))
+                .query(UUID.class)
+                .optional();
     }
 
     /// Stores the next state of a saga that the caller has locked.
@@ -98,24 +115,28 @@ public final class SagaStore {
 
     /// Puts off a due saga whose turn failed: by a second, and twice as long each time, up to five minutes.
     public void putOff(UUID sagaId, Instant now) {
-        jdbc.sql("""
+        jdbc.sql(tables.in("""
             UPDATE saga_instance SET failed_turns = failed_turns + 1,
                 wake_at = :now + least(1 << least(failed_turns, 16), 300) * interval '1 second'
             WHERE saga_id = :id AND wake_at IS NOT NULL\
-            """).param("id", sagaId).param("now", Columns.time(now)).update();
+            """))
+                .param("id", sagaId)
+                .param("now", Columns.time(now))
+                .update();
     }
 
     /// Deletes the oldest sagas that ended before then, with their timelines.
     ///
     /// @return how many; fewer than `limit` when none is left
     public int deleteEndedBefore(Instant before, int limit) {
+        new Catalog(jdbc, tables).requireOwn(SCHEMA);
         // Ids begin with the time, so the search ends at the first one that is kept.
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             DELETE FROM saga_instance WHERE saga_id = ANY (ARRAY(
                 SELECT saga_id FROM saga_instance
                 WHERE saga_id < :firstKept AND updated_at < :before AND status IN ('COMPLETED', 'REJECTED')
                 ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
-            """)
+            """))
                 .param("firstKept", UuidV7.firstAt(before))
                 .param("before", Columns.time(before))
                 .param("limit", limit)
@@ -157,20 +178,20 @@ public final class SagaStore {
     }
 
     private void update(List<SqlParameterSource> rows) {
-        batches.batchUpdate("""
+        batches.batchUpdate(tables.in("""
             UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
                 wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now
             WHERE saga_id = :id\
-            """, rows.toArray(SqlParameterSource[]::new));
+            """), rows.toArray(SqlParameterSource[]::new));
     }
 
     private void insert(List<Line> lines) {
-        jdbc.sql("""
+        jdbc.sql(tables.in("""
             INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
             SELECT saga_id::uuid, at::timestamptz, what, actor, step, detail
             FROM unnest(:sagas, :times, :whats, :actors, :steps, :details)
                 AS entry (saga_id, at, what, actor, step, detail)\
-            """)
+            """))
                 .param("sagas", column(lines, line -> line.sagaId().toString()))
                 .param("times", column(lines, line -> line.entry().at().toString()))
                 .param("whats", column(lines, line -> line.entry().what().name()))

@@ -1,6 +1,7 @@
 package io.highwater.saga.store;
 
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TimelineEntry;
 import java.sql.ResultSet;
@@ -26,8 +27,14 @@ public final class SagaViews {
     private static final String NOT_ENDED = "status NOT IN ('COMPLETED', 'REJECTED')";
 
     private final JdbcClient jdbc;
+    private final Tables tables;
 
     public SagaViews(DataSource database) {
+        this(database, Tables.DEFAULT);
+    }
+
+    public SagaViews(DataSource database, Tables tables) {
+        this.tables = tables;
         this.jdbc = JdbcClient.create(database);
     }
 
@@ -74,14 +81,14 @@ public final class SagaViews {
     public record Cohort(long count, StoredSaga oldest) {}
 
     public Optional<StoredSaga> get(UUID sagaId) {
-        return jdbc.sql(Columns.SELECT_SAGA + "WHERE saga_id = :id")
+        return jdbc.sql(tables.in(Columns.SELECT_SAGA + "WHERE saga_id = :id"))
                 .param("id", sagaId)
                 .query(Columns::saga)
                 .optional();
     }
 
     public Optional<StoredSaga> get(String type, String businessKey) {
-        return jdbc.sql(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
+        return jdbc.sql(tables.in(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key"))
                 .param("type", type)
                 .param("key", businessKey)
                 .query(Columns::saga)
@@ -90,7 +97,7 @@ public final class SagaViews {
 
     /// Oldest first.
     public List<TimelineEntry> timeline(UUID sagaId) {
-        return jdbc.sql("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
+        return jdbc.sql(tables.in("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n"))
                 .param("id", sagaId)
                 .query((row, number) -> new TimelineEntry(
                         Columns.instant(row, "at"),
@@ -129,10 +136,10 @@ public final class SagaViews {
             conditions.add("saga_id < :nextId", "nextId", UuidV7.firstAt(time.plusMillis(1)));
         });
         filter.after().ifPresent(id -> conditions.add("saga_id < :after", "after", id));
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             SELECT saga_id, type, version, business_key, status, step, reason, started_at, updated_at
             FROM saga_instance%s ORDER BY saga_id DESC LIMIT :limit\
-            """.formatted(conditions.where()))
+            """.formatted(conditions.where())))
                 .params(conditions.parameters)
                 .param("limit", filter.limit())
                 .query(SagaViews::summary)
@@ -142,8 +149,8 @@ public final class SagaViews {
     /// The sagas that have not ended, by state.
     public Map<SagaStatus, Load> load() {
         var load = new EnumMap<SagaStatus, Load>(SagaStatus.class);
-        jdbc.sql("SELECT status, count(*), min(started_at) FROM saga_instance WHERE %s GROUP BY status"
-                        .formatted(NOT_ENDED))
+        jdbc.sql(tables.in("SELECT status, count(*), min(started_at) FROM saga_instance WHERE %s GROUP BY status"
+                        .formatted(NOT_ENDED)))
                 .query(row -> {
                     load.put(
                             SagaStatus.valueOf(row.getString("status")),
@@ -154,12 +161,12 @@ public final class SagaViews {
 
     /// The sagas that have not ended, by type, version and steps.
     public List<Cohort> cohorts() {
-        return jdbc.sql("""
+        return jdbc.sql(tables.in("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
                 SELECT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance WHERE %s
                 GROUP BY type, version, outline, jsonb_path_query_array(state, '$.steps[*].name')
             ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
-            """.formatted(NOT_ENDED))
+            """.formatted(NOT_ENDED)))
                 .query((row, number) -> new Cohort(row.getLong("count"), Columns.saga(row, number)))
                 .list();
     }

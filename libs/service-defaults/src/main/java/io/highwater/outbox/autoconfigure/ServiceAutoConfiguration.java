@@ -23,6 +23,11 @@ public final class ServiceAutoConfiguration {
         return Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
     }
 
+    @Bean
+    OutboxMigrationCallback highwaterOutboxMigrationCallback() {
+        return new OutboxMigrationCallback();
+    }
+
     /// Waits for the database instead of giving up when it is not there yet.
     @Bean
     @ConditionalOnMissingBean

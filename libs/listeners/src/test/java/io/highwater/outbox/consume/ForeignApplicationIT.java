@@ -1,0 +1,187 @@
+package io.highwater.outbox.consume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.Inbox.Identity;
+import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.housekeeping.CleanupJob;
+import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.testing.TestDatabase;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.TopicPartition;
+
+/// The inbox and the start of listeners, among tables, listeners and transaction managers that are not ours.
+@Tag("full")
+class ForeignApplicationIT {
+    private static final Identity NORTH = new Identity("/north", "1");
+    private static final Identity SOUTH = new Identity("/south", "1");
+
+    private final DataSource database = new DriverManagerDataSource(
+            TestDatabase.jdbcUrl("inventory") + "?currentSchema=own", "inventory", "inventory");
+    private final JdbcTemplate jdbc = new JdbcTemplate(database);
+    private final Inbox inbox = new Inbox(JdbcClient.create(database));
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    DataSourceTransactionManagerAutoConfiguration.class,
+                    KafkaAutoConfiguration.class,
+                    JdbcOutboxAutoConfiguration.class,
+                    ListenersAutoConfiguration.class))
+            .withBean(DataSource.class, () -> database)
+            .withPropertyValues(
+                    "spring.kafka.bootstrap-servers=localhost:1", "spring.kafka.listener.auto-startup=false");
+
+    @BeforeEach
+    void createSchema() {
+        jdbc.execute("DROP SCHEMA IF EXISTS own CASCADE; CREATE SCHEMA own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"body text", "consumer text, message_id text"})
+    void aTableOfTheApplicationIsLeftAlone(String columns) {
+        jdbc.execute("CREATE TABLE inbox_message (received_at timestamptz, %s)".formatted(columns));
+        jdbc.execute("INSERT INTO inbox_message VALUES ('2020-01-01')");
+        var before = jdbc.queryForList("TABLE inbox_message");
+
+        assertRefused(application, "The table inbox_message is not the one of");
+        assertRefused(application.withPropertyValues("highwater.schema.mode=validate"), "inbox_message is not the one");
+        application.withPropertyValues("highwater.schema.tables.inbox=handled").run(context -> {
+            assertThat(context.getBean(Inbox.class).acceptAll("desk", List.of(NORTH)))
+                    .hasSize(1);
+            context.getBean(CleanupJob.class).run();
+        });
+        application
+                .withPropertyValues("highwater.schema.mode=none")
+                .run(context -> context.getBean(CleanupJob.class).run());
+
+        assertThat(jdbc.queryForList("TABLE inbox_message")).isEqualTo(before);
+    }
+
+    @Test
+    void releasedAndCurrentInstancesKnowEachOthersMessages() {
+        new ResourceDatabasePopulator(
+                        new ClassPathResource(Inbox.SCHEMA.scripts().getFirst()))
+                .execute(database);
+        var released = "INSERT INTO inbox_message (consumer, message_id) VALUES ('desk', ?) ON CONFLICT DO NOTHING";
+        var second = new Identity("/north", "2");
+        var third = new Identity("/north", "3");
+        jdbc.update(released, NORTH.id());
+        assertThat(inbox.acceptAll("desk", List.of(NORTH, second))).containsExactly(second);
+
+        new Schemas(database).migrate(Inbox.SCHEMA);
+
+        assertThat(inbox.acceptAll("desk", List.of(NORTH, second, third))).containsExactly(third);
+        assertThat(jdbc.update(released, third.id())).isZero();
+    }
+
+    @Test
+    void aMessageIsKnownAfterAnotherWithItsIdIsForgotten() {
+        new Schemas(database).migrate(Inbox.SCHEMA);
+        inbox.acceptAll("desk", List.of(NORTH));
+        inbox.acceptAll("desk", List.of(SOUTH));
+
+        jdbc.update("DELETE FROM inbox_message WHERE source = '/north'");
+
+        assertThat(inbox.acceptAll("desk", List.of(SOUTH, NORTH))).containsExactly(NORTH);
+    }
+
+    @Test
+    void eachMessageIsAcceptedOnceWhateverItsNames() {
+        new Schemas(database).migrate(Inbox.SCHEMA);
+        var names = List.of("", "a", "a\0", "x".repeat(30_000), "x".repeat(30_001));
+        var random = new Random(1);
+        for (var group : names) {
+            var handled = new HashSet<Identity>();
+            for (var poll = 0; poll < 5; poll++) {
+                var batch = Stream.generate(
+                                () -> new Identity(names.get(random.nextInt(names.size())), "id" + random.nextInt(3)))
+                        .limit(6)
+                        .toList();
+
+                assertThat(inbox.acceptAll(group, batch))
+                        .hasSameElementsAs(batch.stream().filter(handled::add).toList());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Typed.class, Plain.class, ByPattern.class, ByPartition.class})
+    void aSecondListenerOfTheGroupIsRefusedOnTheSameTopic(Class<?> second) {
+        var both = application
+                .withBean(Receiver.class, () -> new NoteReceiver("desk", "loans", Note.class, _ -> {}))
+                .withBean(second);
+
+        assertRefused(
+                both.withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans"),
+                "Two listeners of the group desk read loans");
+        both.withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=fees")
+                .run(context -> assertThat(context).hasNotFailed());
+        both.withPropertyValues("spring.kafka.consumer.group-id=audit", "topic=loans")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void theTransactionManagerOfAnotherDatabaseIsRefused() {
+        var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("orders"), "orders", "orders");
+
+        assertRefused(
+                application
+                        .withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(other))
+                        .withBean(Typed.class)
+                        .withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans"),
+                "is not that of the primary data source");
+    }
+
+    private static void assertRefused(ApplicationContextRunner application, String sentence) {
+        application.run(context -> assertThat(context)
+                .getFailure()
+                .rootCause()
+                .isInstanceOf(SetupException.class)
+                .hasMessageContaining(sentence));
+    }
+
+    @MessageType("Note.v1")
+    record Note() {}
+
+    static class Typed {
+        @KafkaListener(topics = {"notes", "${topic}"})
+        void on(Note note) {}
+    }
+
+    static class Plain {
+        @KafkaListener(topics = "${topic}")
+        void on(String note) {}
+    }
+
+    static class ByPattern {
+        @KafkaListener(topicPattern = "${topic}.*")
+        void on(Note note) {}
+    }
+
+    static class ByPartition {
+        @KafkaListener(topicPartitions = @TopicPartition(topic = "${topic}", partitions = "0"))
+        void on(Note note) {}
+    }
+}

@@ -1,0 +1,107 @@
+package io.highwater.outbox.schema;
+
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// What PostgreSQL's catalog says about the tables of the libraries. Tables are given by their default names.
+///
+/// Thread-safety: any thread.
+public final class Catalog {
+    /// Not by `to_regclass`, which answers from a cache that an advisory lock does not refresh.
+    private static final String FIND = """
+        SELECT nspname, ARRAY(
+            SELECT attname::text FROM pg_attribute WHERE attrelid = t.oid
+            UNION SELECT i.relname::text FROM pg_index JOIN pg_class i ON i.oid = indexrelid WHERE indrelid = t.oid)
+        FROM pg_class t JOIN pg_namespace n ON n.oid = relnamespace
+        WHERE relname = :table AND (nspname = :schema OR :schema = '' AND nspname = ANY (current_schemas(false)))
+        ORDER BY array_position(current_schemas(false), nspname) LIMIT 1\
+        """;
+
+    private final JdbcClient jdbc;
+    private final Tables tables;
+
+    public Catalog(JdbcClient jdbc, Tables tables) {
+        this.jdbc = jdbc;
+        this.tables = tables;
+    }
+
+    private record Found(String schema, List<String> parts) {}
+
+    /// How many scripts were applied.
+    ///
+    /// @throws SetupException as [#requireOwn] does
+    public int versionOf(Schema schema) {
+        requireOwn(schema);
+        if (find(schema.table()).isEmpty()) {
+            return 0;
+        }
+        if (schema.marks().isEmpty()) {
+            return recordedVersionOf(schema);
+        }
+        return schema.marks().stream()
+                .filter(mark -> find(mark.table())
+                        .filter(table -> lacking(table, mark).isEmpty())
+                        .isEmpty())
+                .mapToInt(mark -> mark.version() - 1)
+                .min()
+                .orElse(schema.scripts().size());
+    }
+
+    /// @throws SetupException when a table has one of the schema's names, but is another one
+    public void requireOwn(Schema schema) {
+        schema.marks().stream().filter(mark -> mark.version() == 1).forEach(mark -> {
+            var lacking = find(mark.table()).map(table -> lacking(table, mark)).orElse(List.of());
+            if (!lacking.isEmpty()) {
+                throw new SetupException(
+                        ("The table %s is not the one of %s, for it lacks %s: set highwater.schema.name,"
+                                        + " highwater.schema.table-prefix or highwater.schema.tables.*.")
+                                .formatted(
+                                        tables.nameOf(mark.table()),
+                                        schema.scripts().getFirst(),
+                                        String.join(", ", lacking)));
+            }
+        });
+    }
+
+    /// @throws SetupException when there is no such table
+    public String schemaOf(String table) {
+        return find(table)
+                .map(Found::schema)
+                .orElseThrow(() -> new SetupException("The table %s does not exist.".formatted(tables.in(table))));
+    }
+
+    /// How many outboxes the database has, under any names.
+    public int outboxes() {
+        return jdbc.sql("""
+            SELECT count(*) FROM pg_partitioned_table
+            WHERE ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = partrelid) @> '{topic,message_key,tracestate}'\
+            """).query(Integer.class).single();
+    }
+
+    /// An index keeps its name when its table is renamed.
+    private List<String> lacking(Found table, Schema.Mark mark) {
+        return mark.parts().stream()
+                .filter(part -> !table.parts().contains(part) && !table.parts().contains(tables.nameOf(part)))
+                .toList();
+    }
+
+    private int recordedVersionOf(Schema schema) {
+        if (find("highwater_schema_history").isEmpty()) {
+            return 1;
+        }
+        return jdbc.sql(tables.in("SELECT coalesce(max(version), 1) FROM highwater_schema_history WHERE name = :name"))
+                .param("name", schema.name())
+                .query(Integer.class)
+                .single();
+    }
+
+    private Optional<Found> find(String table) {
+        return jdbc.sql(FIND)
+                .param("table", tables.nameOf(table))
+                .param("schema", tables.schema())
+                .query((row, number) -> new Found(
+                        row.getString(1), List.of((String[]) row.getArray(2).getArray())))
+                .optional();
+    }
+}

@@ -1,0 +1,48 @@
+package io.highwater.outbox.schema;
+
+import java.util.Map;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// Where the tables of the libraries are. A change does not move existing ones.
+///
+/// @param name        Schema of the tables. By default, they are looked for in the connection's search path.
+/// @param tablePrefix Comes before the name of each table that is not named in highwater.schema.tables.
+@ConfigurationProperties("highwater.schema")
+public record TableSettings(
+        @DefaultValue("") String name,
+        @DefaultValue("") String tablePrefix,
+        @DefaultValue Names tables) {
+
+    /// Other names for single tables.
+    ///
+    /// @param outbox    Name of the table outbox_event.
+    /// @param inbox     Name of the table inbox_message.
+    /// @param sagas     Name of the table saga_instance.
+    /// @param sagaLog   Name of the table saga_log.
+    /// @param sagaSteps Name of the table saga_step.
+    public record Names(
+            @DefaultValue("") String outbox,
+            @DefaultValue("") String inbox,
+            @DefaultValue("") String sagas,
+            @DefaultValue("") String sagaLog,
+            @DefaultValue("") String sagaSteps) {}
+
+    /// @throws SetupException when a name is not usable
+    public Tables resolve() {
+        return new Tables(
+                name,
+                tablePrefix,
+                Map.of(
+                        "outbox_event",
+                        tables.outbox(),
+                        "inbox_message",
+                        tables.inbox(),
+                        "saga_instance",
+                        tables.sagas(),
+                        "saga_log",
+                        tables.sagaLog(),
+                        "saga_step",
+                        tables.sagaSteps()));
+    }
+}

@@ -1,0 +1,102 @@
+package io.highwater.outbox.transaction;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Listens to the application's transaction managers. While the callbacks after a commit run, Spring still calls the
+/// transaction active and hands out its connection. Only a callback that was there from the beginning knows better.
+///
+/// Thread-safety: any thread.
+public final class TransactionWatch implements BeanPostProcessor {
+    /// Each transaction has a holder of its own.
+    private final Map<ConnectionHolder, State> states = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private volatile boolean usesJta;
+
+    enum State {
+        OPEN,
+        ENDED,
+        /// Not bound by a manager that is a bean.
+        UNKNOWN
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof JtaTransactionManager) {
+            usesJta = true;
+        } else if (bean instanceof AbstractPlatformTransactionManager manager) {
+            // A copy, because the application may have set a list that cannot be changed.
+            var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+            listeners.addFirst(new Beginning());
+            manager.setTransactionExecutionListeners(listeners);
+        }
+        return bean;
+    }
+
+    State stateOf(ConnectionHolder connection) {
+        return states.getOrDefault(connection, State.UNKNOWN);
+    }
+
+    /// Then data sources join transactions by themselves, and Spring does not know which have.
+    boolean usesJta() {
+        return usesJta;
+    }
+
+    private List<ConnectionHolder> newConnections() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .filter(ConnectionHolder.class::isInstance)
+                .map(ConnectionHolder.class::cast)
+                .filter(connection -> !states.containsKey(connection))
+                .toList();
+    }
+
+    /// A transaction's connection is the one that its beginning binds to the thread.
+    private final class Beginning implements TransactionExecutionListener {
+        @Override
+        public void beforeBegin(TransactionExecution transaction) {
+            newConnections().forEach(connection -> states.put(connection, State.UNKNOWN));
+        }
+
+        @Override
+        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure == null
+                    && transaction.isNewTransaction()
+                    && TransactionSynchronizationManager.isSynchronizationActive()) {
+                for (var connection : newConnections()) {
+                    states.put(connection, State.OPEN);
+                    TransactionSynchronizationManager.registerSynchronization(
+                            new End(() -> states.put(connection, State.ENDED)));
+                }
+            }
+        }
+    }
+
+    private record End(Runnable note) implements TransactionSynchronization {
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            note.run();
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            note.run();
+        }
+    }
+}

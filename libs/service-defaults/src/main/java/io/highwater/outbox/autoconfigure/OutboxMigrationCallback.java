@@ -1,0 +1,65 @@
+package io.highwater.outbox.autoconfigure;
+
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.OutboxTable;
+import io.highwater.outbox.schema.Tables;
+import java.util.List;
+import java.util.stream.Stream;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.init.ScriptUtils;
+
+/// Keeps the tables that Flyway makes from `db/outbox` equal to the libraries' own. It is no migration: a versioned one
+/// would come before the service's, and an older instance refuses a history with an unknown repeatable one.
+final class OutboxMigrationCallback implements Callback {
+    private static final String LOCATION = "classpath:db/outbox";
+    private static final String SCRIPT = "V0_1__outbox.sql";
+
+    @Override
+    public boolean supports(Event event, Context context) {
+        return switch (event) {
+            // A relay that waits for the table must not see it change during its first snapshot.
+            case BEFORE_EACH_MIGRATE, AFTER_EACH_MIGRATE ->
+                context.getMigrationInfo().getScript().endsWith(SCRIPT);
+            case AFTER_MIGRATE ->
+                Stream.of(context.getConfiguration().getLocations())
+                        .anyMatch(location -> LOCATION.startsWith(location.getDescriptor()));
+            default -> false;
+        };
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+        var database = new SingleConnectionDataSource(context.getConnection(), true);
+        var jdbc = JdbcClient.create(database);
+        if (event == Event.BEFORE_EACH_MIGRATE) {
+            new OutboxTable(database).freeUsualPublication();
+            return;
+        }
+        for (var schema : List.of(OutboxTable.SCHEMA, Inbox.SCHEMA)) {
+            var version = new Catalog(jdbc, Tables.DEFAULT).versionOf(schema);
+            if (version > 0) {
+                schema.scripts().stream()
+                        .skip(version)
+                        .map(ClassPathResource::new)
+                        .filter(ClassPathResource::exists) // Those of the inbox come with the listeners.
+                        .forEach(script -> ScriptUtils.executeSqlScript(context.getConnection(), script));
+            }
+        }
+    }
+
+    @Override
+    public boolean canHandleInTransaction(Event event, Context context) {
+        return true;
+    }
+
+    @Override
+    public String getCallbackName() {
+        return "highwater outbox";
+    }
+}
