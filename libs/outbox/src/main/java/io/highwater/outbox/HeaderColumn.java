@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The application's headers as the column `headers` has them: a JSON object of strings, and of `{"base64": …}` for
-/// bytes. Other values travel as spring-kafka's header mapper sends them: as JSON, with their classes in one header.
+/// bytes. As with spring-kafka's header mapper, other values travel as JSON, and one header names the classes.
 final class HeaderColumn {
     /// With the largest payload, a record stays below the broker's default limit.
     private static final int MAX_BYTES = 32_768;
@@ -47,7 +47,12 @@ final class HeaderColumn {
                 throw new IllegalArgumentException("the header %s is set by the outbox".formatted(name));
             }
             switch (value) {
-                case String text -> column.put(name, text);
+                // With its class named, spring-kafka would take it for JSON and remove the quotes.
+                case String text when text.startsWith("\"") -> column.put(name, text);
+                case String text -> {
+                    column.put(name, text);
+                    classes.put(name, String.class.getName());
+                }
                 case byte[] bytes -> column.putObject(name).put("base64", bytes);
                 default -> {
                     column.put(name, JSON.writeValueAsString(value));

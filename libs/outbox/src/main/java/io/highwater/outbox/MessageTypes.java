@@ -3,6 +3,7 @@ package io.highwater.outbox;
 import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
 import java.util.Optional;
+import org.springframework.core.annotation.AnnotationUtils;
 
 /// Names of message classes on the wire, `OrderPlaced.v1`: a name and a major version.
 public final class MessageTypes {
@@ -12,7 +13,7 @@ public final class MessageTypes {
     public static Optional<String> of(Class<?> message) {
         return Optional.ofNullable(message.getAnnotation(MessageType.class))
                 .map(MessageType::value)
-                .or(() -> message.isAnnotationPresent(Externalized.class)
+                .or(() -> AnnotationUtils.findAnnotation(message, Externalized.class) != null
                         ? Optional.of(message.getSimpleName() + ".v1")
                         : Optional.empty());
     }

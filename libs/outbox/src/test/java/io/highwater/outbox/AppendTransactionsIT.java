@@ -6,10 +6,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.testing.TestDatabase;
+import jakarta.transaction.Synchronization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
@@ -109,6 +112,31 @@ class AppendTransactionsIT {
     }
 
     @Test
+    void hibernatesCallbacksMayAppendOnlyBeforeTheCommit() {
+        var manager = jpaManagerOf(database);
+
+        new TransactionTemplate(manager)
+                .executeWithoutResult(
+                        _ -> EntityManagerFactoryUtils.getTransactionalEntityManager(manager.getEntityManagerFactory())
+                                .unwrap(Session.class)
+                                .getTransaction()
+                                .registerSynchronization(new Synchronization() {
+                                    @Override
+                                    public void beforeCompletion() {
+                                        append();
+                                    }
+
+                                    @Override
+                                    public void afterCompletion(int status) {
+                                        append();
+                                    }
+                                }));
+
+        assertThat(refusals).hasSize(1);
+        assertThat(rows()).isEqualTo(1);
+    }
+
+    @Test
     void afterTheEndANewTransactionTakesIt() {
         own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
@@ -176,7 +204,7 @@ class AppendTransactionsIT {
                 .queryForObject("SELECT count(*) FROM outbox_event WHERE message_key = ?", Integer.class, key);
     }
 
-    private static PlatformTransactionManager jpaManagerOf(DataSource database) {
+    private static JpaTransactionManager jpaManagerOf(DataSource database) {
         var factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(database);
         factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());

@@ -238,7 +238,9 @@ class OutboxIT {
     }
 
     @Externalized(topic = "${spring.application.name}-shelves", key = "shelf")
-    record Shelved(String shelf) {}
+    interface ShelfEvent {}
+
+    record Shelved(String shelf) implements ShelfEvent {}
 
     private UUID append(String topic, String key, Object payload) {
         return transactions.execute(_ -> outbox.append(topic, key, payload));

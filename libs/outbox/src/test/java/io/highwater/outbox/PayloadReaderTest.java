@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +97,15 @@ class PayloadReaderTest {
     }
 
     @Test
+    void eachAbsentFieldIsJudgedByItself() {
+        assertThat(reader.read(message("{\"name\": null, \"old\": null}"), Mixed.class))
+                .isEqualTo(new Mixed(null, null, null, null, Optional.empty(), List.of()));
+        assertThatExceptionOfType(UndecodableMessageException.class)
+                .isThrownBy(() -> reader.read(message("{}"), Mixed.class))
+                .withMessage("Sample.v1.name is missing");
+    }
+
+    @Test
     void whatCannotBeReadBackIsWrittenOnlyOnRequest() {
         var payload = new Drawing(new Circle(1));
 
@@ -114,6 +126,19 @@ class PayloadReaderTest {
     record Plain(String fullName, @Nullable String note, List<Plain> parts) {}
 
     record Declared(@jakarta.annotation.Nullable String note, List<@Nullable String> words) {}
+
+    @NullUnmarked
+    record Mixed(
+            String name,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String note,
+            @JsonIgnore String secret,
+            @JsonAlias("old") String renamed,
+            Optional<String> title,
+            List<String> tags) {
+        Mixed {
+            tags = tags == null ? List.of() : tags;
+        }
+    }
 
     interface Shape {}
 

@@ -55,7 +55,7 @@ class OwnNamesIT {
 
         transactions.execute(_ -> outbox.append(OutboxMessage.of("audits", "1234", new BookLent(1, "ann"))
                 .withHeader("branch", "\"süd\"\0")
-                .withHeader("days", 1000)
+                .withHeader("days", "1000")
                 .withHeader("desk", desk)
                 .withHeader("proof", proof)));
 

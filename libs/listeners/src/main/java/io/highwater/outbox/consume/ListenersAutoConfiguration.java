@@ -41,6 +41,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.ProducerFactory;
@@ -174,17 +175,14 @@ public final class ListenersAutoConfiguration {
     @Bean
     StartCheck highwaterListenerCheck(
             @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory,
+            ObjectProvider<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories,
             ObjectProvider<KafkaListenerEndpointRegistry> registries,
             BatchHandler.Surroundings surroundings,
             SchemaSettings schema) {
         return new StartCheck(() -> {
-            var typed = factory.typedContainers();
-            SharedGroups.refuse(
-                    typed,
-                    registries.stream()
-                            .flatMap(registry -> registry.getListenerContainers().stream())
-                            .toList());
-            if (!typed.isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
+            new SharedGroups(factory, factories.stream())
+                    .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
+            if (!factory.typedContainers().isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
                 surroundings.transactions().checkManager();
             }
         });

@@ -3,6 +3,7 @@ package io.highwater.outbox.consume;
 import io.highwater.kafka.ClusterProbe;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.schema.SetupException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -24,7 +25,9 @@ record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe 
 
     /// Whether a failure means an outage, if no message can have caused it.
     static boolean isUnavailability(RuntimeException thrown) {
-        return thrown instanceof TransactionTimedOutException || Failure.of(thrown) == Failure.INFRASTRUCTURE;
+        return thrown instanceof SetupException
+                || thrown instanceof TransactionTimedOutException
+                || Failure.of(thrown) == Failure.INFRASTRUCTURE;
     }
 
     /// Outages in which the servers answer. The probe's row may still fit into a page that exists.

@@ -2,54 +2,81 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.TopicPartitionOffset;
+import org.springframework.util.StringUtils;
 
 /// Finds listeners of one group that read the same topic. Kafka gives each partition to only one of them, and that one
 /// skips the messages that are meant for the other.
 final class SharedGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SharedGroups.class);
 
-    private SharedGroups() {}
+    private final List<MessageListenerContainer> typed;
+    private final List<? extends MessageListenerContainer> starting;
+    private final boolean hasSeveralClusters;
+
+    /// @param factories the application's
+    SharedGroups(
+            MessageListenerContainerFactory factory, Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories) {
+        this.typed = factory.typedContainers();
+        this.starting = factory.waitingForTopics();
+        this.hasSeveralClusters = factories.anyMatch(other -> !clusterOf(other).equals(clusterOf(factory)));
+    }
 
     /// @param others those of all `@KafkaListener` annotations, typed or not
     /// @throws SetupException when a typed listener is one of two such listeners
-    static void refuse(List<MessageListenerContainer> typed, Collection<MessageListenerContainer> others) {
+    void refuse(Stream<MessageListenerContainer> others) {
         var remaining = new LinkedHashSet<>(typed);
-        remaining.addAll(others);
+        others.forEach(remaining::add);
         for (var one : typed) {
             remaining.remove(one);
             var group = one.getGroupId();
             remaining.stream()
                     .filter(other -> group != null && group.equals(other.getGroupId()))
-                    .forEach(other -> refuse(
-                            String.valueOf(group), one.getContainerProperties(), other.getContainerProperties()));
+                    .forEach(other -> refuse(one, other));
         }
     }
 
-    private static void refuse(String group, ContainerProperties one, ContainerProperties other) {
-        var shared = Stream.concat(readBy(one, other), readBy(other, one)).findFirst();
-        if (shared.isPresent()) {
+    private void refuse(MessageListenerContainer one, MessageListenerContainer other) {
+        var first = one.getContainerProperties();
+        var second = other.getContainerProperties();
+        var shared = Stream.concat(readBy(first, second), readBy(second, first)).findFirst();
+        if (shared.isPresent() && starts(one) == starts(other) && (typed.contains(other) || !hasSeveralClusters)) {
             throw new SetupException(("Two listeners of the group %s read %s, so each would miss messages:"
                             + " give each its own group, or make them @KafkaHandler methods of one class.")
-                    .formatted(group, shared.get()));
+                    .formatted(one.getGroupId(), shared.get()));
         }
-        if (one.getTopicPattern() != null && other.getTopicPattern() != null) {
+        if (shared.isPresent() || (first.getTopicPattern() != null && second.getTopicPattern() != null)) {
             LOG.warn(
-                    "Two listeners of the group {} miss messages if a topic matches both {} and {}.",
-                    group,
-                    one.getTopicPattern(),
-                    other.getTopicPattern());
+                    "Two listeners of the group {} miss messages if they ever read one topic together: {} and {}.",
+                    one.getGroupId(),
+                    topicsOf(first).toList(),
+                    topicsOf(second).toList());
         }
+    }
+
+    private boolean starts(MessageListenerContainer container) {
+        return container.isAutoStartup() || starting.contains(container);
+    }
+
+    /// The setting is a list or a text.
+    private static String clusterOf(AbstractKafkaListenerContainerFactory<?, ?, ?> factory) {
+        var consumers = factory.getConsumerFactory();
+        var servers = consumers instanceof DefaultKafkaConsumerFactory<?, ?> known
+                ? known.getConfigurationProperties().get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG)
+                : null;
+        return StringUtils.deleteAny(String.valueOf(servers), "[] ");
     }
 
     /// What `named` names and `reader` reads, too.

@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.consume.Routes.Route;
+import io.highwater.outbox.schema.SetupException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -53,9 +54,14 @@ final class TypedRoutes implements Routes {
     }
 
     private static void add(Collection<Class<?>> classes, boolean once, Map<String, Route> routes) {
-        classes.stream()
-                .flatMap(TypedRoutes::messages)
-                .forEach(message -> routes.put(MessageTypes.of(message).orElseThrow(), new Route(message, once)));
+        classes.stream().flatMap(TypedRoutes::messages).forEach(message -> {
+            var name = MessageTypes.of(message).orElseThrow();
+            var other = routes.put(name, new Route(message, once));
+            if (other != null && !other.type().equals(message)) {
+                throw new SetupException("A listener reads %s both as %s and as %s: give each its own @MessageType."
+                        .formatted(name, other.type().getName(), message.getName()));
+            }
+        });
     }
 
     private static List<Method> methodsOf(KafkaListenerEndpoint endpoint) {

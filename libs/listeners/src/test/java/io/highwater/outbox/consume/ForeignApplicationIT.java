@@ -18,12 +18,15 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -143,6 +146,18 @@ class ForeignApplicationIT {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aListenerThatIsSwitchedOffIsOnlyWarnedOf(CapturedOutput log) {
+        application
+                .withBean(Typed.class)
+                .withBean(SwitchedOn.class)
+                .withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log).contains("Two listeners of the group desk miss messages");
+    }
+
+    @Test
     void theTransactionManagerOfAnotherDatabaseIsRefused() {
         var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("orders"), "orders", "orders");
 
@@ -167,6 +182,11 @@ class ForeignApplicationIT {
 
     static class Typed {
         @KafkaListener(topics = {"notes", "${topic}"})
+        void on(Note note) {}
+    }
+
+    static class SwitchedOn {
+        @KafkaListener(topics = "notes", autoStartup = "true")
         void on(Note note) {}
     }
 

@@ -151,6 +151,15 @@ public final class OutboxDays {
             jdbc.sql("DROP TABLE " + table).update();
             LOG.atInfo().addKeyValue("table", table).log("dropped the outbox partition {}", table);
         }
+        var kept = jdbc.sql(tables.in("SELECT count(*) FROM outbox_expired_day"))
+                .query(Integer.class)
+                .single();
+        if (kept > DAYS_AHEAD + 1) { // as many may expire together after a stop
+            LOG.warn(
+                    "{} expired days of the outbox are kept until each outbox of the database has a replication slot,"
+                            + " and every slot has passed them",
+                    kept);
+        }
         return days;
     }
 

@@ -55,7 +55,8 @@ public final class Catalog {
             if (!lacking.isEmpty()) {
                 throw new SetupException(
                         ("The table %s is not the one of %s, for it lacks %s: set highwater.schema.name,"
-                                        + " highwater.schema.table-prefix or highwater.schema.tables.*.")
+                                        + " highwater.schema.table-prefix or highwater.schema.tables.*. If the table"
+                                        + " was made for Highwater, add that column or index instead.")
                                 .formatted(
                                         tables.nameOf(mark.table()),
                                         schema.scripts().getFirst(),

@@ -65,6 +65,14 @@ public final class OutboxTable {
     /// @throws SetupException when the table of this name is another one, or this user may not read it
     public void requireOwn() {
         catalog.requireOwn(SCHEMA);
+        var schema = catalog.schemaOf(NAME);
+        if (tables.schema().isEmpty()
+                && !schema.equals(statements.queryForObject("SELECT current_schema()", String.class))) {
+            LOG.warn(
+                    "The outbox is in the schema {}, which is not the first of the search path, so it may be another"
+                            + " service's: set highwater.schema.name.",
+                    schema);
+        }
         try {
             statements.execute(tables.in("SELECT FROM outbox_event, outbox_expired_day LIMIT 0"));
         } catch (BadSqlGrammarException e) {

@@ -80,7 +80,8 @@ final class Publication {
     /// What [#create] runs.
     String statement() {
         var name = name();
-        var statement = stateOf(name) == State.LEFT_BEHIND
+        var state = stateOf(name);
+        var statement = state == State.LEFT_BEHIND || (state == State.TAKEN && name.equals(configured))
                 ? "ALTER PUBLICATION %s ADD TABLE %s.%s"
                 : "CREATE PUBLICATION %s FOR TABLE %s.%s WITH (publish = 'insert', publish_via_partition_root = true)";
         return statement.formatted(Tables.quoted(name), Tables.quoted(schema()), Tables.quoted(table()));

@@ -5,11 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.highwater.outbox.outage.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.sql.SQLException;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -21,6 +25,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// A bean that uses these tables while the application starts takes this one as an argument.
 public final class Schemas {
     private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final RetryPolicy WHILE_LOCKED =
+            RetryPolicy.builder().predicate(Schemas::isLocked).maxRetries(2).build();
 
     private final JdbcTemplate statements;
     private final JdbcClient jdbc;
@@ -59,13 +66,10 @@ public final class Schemas {
         if (version >= schema.scripts().size()) {
             return;
         }
-        try {
+        if (version < schema.required()) {
             transactions.run(() -> applyMissing(schema));
-        } catch (SetupException e) {
-            if (version < schema.required()) {
-                throw e;
-            }
-            LOG.warn("{}", e.getMessage());
+        } else {
+            applyOptional(schema);
         }
     }
 
@@ -74,7 +78,7 @@ public final class Schemas {
     /// @throws SetupException as [#versionOf] does, or when the database lacks the schema's tables
     public void validate(Schema schema) {
         var version = versionOf(schema);
-        var missing = schema.scripts().stream().skip(version).collect(Collectors.joining(" and "));
+        var missing = missingScripts(schema);
         if (version == 0) {
             throw new SetupException("The table %s does not exist: apply %s, or set highwater.schema.mode=migrate."
                     .formatted(tables.in(schema.table()), missing));
@@ -92,6 +96,32 @@ public final class Schemas {
                     "Highwater needs PostgreSQL, but the database is %s: use PostgreSQL, or set highwater.schema.mode=none where no message is sent."
                             .formatted(product));
         }
+    }
+
+    /// Other instances use the tables. While a script waits for a long reader, such as a backup, they wait behind it.
+    private void applyOptional(Schema schema) {
+        try {
+            new RetryTemplate(WHILE_LOCKED)
+                    .invoke(() -> transactions.run(() -> {
+                        statements.execute("SET LOCAL lock_timeout = '2s'");
+                        applyMissing(schema);
+                    }));
+        } catch (SetupException | DataAccessException e) {
+            LOG.warn(
+                    "The tables of the {} are not up to date ({}): start again, or apply {} as their owner.",
+                    schema.name(),
+                    firstLineOf(e),
+                    missingScripts(schema));
+        }
+    }
+
+    private static boolean isLocked(Throwable thrown) {
+        return NestedExceptionUtils.getMostSpecificCause(thrown) instanceof SQLException sql
+                && LOCK_NOT_AVAILABLE.equals(sql.getSQLState());
+    }
+
+    private String missingScripts(Schema schema) {
+        return schema.scripts().stream().skip(catalog.versionOf(schema)).collect(Collectors.joining(" and "));
     }
 
     private void applyMissing(Schema schema) {
@@ -112,7 +142,9 @@ public final class Schemas {
             if (schema.equals(OutboxTable.SCHEMA) && version == 1) {
                 publication.create();
             }
-            record(schema, version);
+            if (version <= schema.required()) { // The marks tell of the others.
+                record(schema, version);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (DataAccessException e) {
@@ -162,8 +194,8 @@ public final class Schemas {
                 .update();
     }
 
-    private static String firstLineOf(DataAccessException thrown) {
-        return String.valueOf(thrown.getMostSpecificCause().getMessage())
+    private static String firstLineOf(Throwable thrown) {
+        return String.valueOf(NestedExceptionUtils.getMostSpecificCause(thrown).getMessage())
                 .lines()
                 .findFirst()
                 .orElse("");

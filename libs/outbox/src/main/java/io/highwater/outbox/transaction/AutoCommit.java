@@ -1,9 +1,9 @@
 package io.highwater.outbox.transaction;
 
 import java.sql.Connection;
-import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -31,19 +31,19 @@ public final class AutoCommit implements TransactionOperations {
     @Override
     public <T extends @Nullable Object> T execute(TransactionCallback<T> work) {
         return oneConnection.execute(scope -> {
-            var result = work.doInTransaction(scope);
-            if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-                jdbc.execute(AutoCommit::commit);
+            if (TransactionSynchronizationManager.isActualTransactionActive()
+                    || jdbc.execute(Connection::getAutoCommit)) {
+                return work.doInTransaction(scope);
             }
-            return result;
+            // While the callback has the connection, Spring keeps it for this thread, also across a transaction.
+            return jdbc.execute((ConnectionCallback<T>) connection -> {
+                connection.setAutoCommit(true);
+                try {
+                    return work.doInTransaction(scope);
+                } finally {
+                    connection.setAutoCommit(false);
+                }
+            });
         });
-    }
-
-    private static boolean commit(Connection connection) throws SQLException {
-        var isNeeded = !connection.getAutoCommit();
-        if (isNeeded) {
-            connection.commit();
-        }
-        return isNeeded;
     }
 }

@@ -13,12 +13,15 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 /// Refuses a write that would not share the fate of the caller's transaction. It takes no round trip.
 ///
 /// Thread-safety: any thread.
 public final class TransactionGuard {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionGuard.class);
+    private static final boolean HAS_JPA = ClassUtils.isPresent(
+            "org.springframework.orm.jpa.EntityManagerHolder", TransactionGuard.class.getClassLoader());
 
     private final DataSource database;
     private final TransactionWatch watch;
@@ -39,7 +42,7 @@ public final class TransactionGuard {
         if (!isOwnTransaction()) {
             throw new IllegalStateException(write + " in a transaction of another data source than the outbox's");
         }
-        switch (connection().map(watch::stateOf).orElse(TransactionWatch.State.UNKNOWN)) {
+        switch (connection().map(this::stateOf).orElse(TransactionWatch.State.UNKNOWN)) {
             case OPEN -> {}
             case ENDED -> throw ended(write);
             case UNKNOWN -> TransactionSynchronizationManager.registerSynchronization(new LateWrite(write));
@@ -59,6 +62,13 @@ public final class TransactionGuard {
     /// Whether the current transaction, or one around it, is of the data source.
     public boolean isOwnTransaction() {
         return watch.usesJta() || connection().filter(this::isTransactional).isPresent();
+    }
+
+    private TransactionWatch.State stateOf(ConnectionHolder connection) {
+        var isOfJpa = HAS_JPA && !connection.isSynchronizedWithTransaction();
+        return isOfJpa && JpaTransactions.haveEnded(database)
+                ? TransactionWatch.State.ENDED
+                : watch.stateOf(connection);
     }
 
     private Optional<ConnectionHolder> connection() {

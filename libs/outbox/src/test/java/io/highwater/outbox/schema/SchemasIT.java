@@ -12,6 +12,7 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
@@ -231,11 +232,10 @@ class SchemasIT {
         pool.setAutoCommit(false);
         pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
         jdbc.sql("CREATE TABLE note AS SELECT 'old' AS text").update();
-        var notes = new Expiry(
-                "notes",
-                Duration.ofDays(1),
-                Clock.systemUTC(),
-                (_, _) -> new JdbcTemplate(pool).update("DELETE FROM note"));
+        var notes = new Expiry("notes", Duration.ofDays(1), Clock.systemUTC(), (_, _) -> {
+            var deleted = new JdbcTemplate(pool).update("DELETE FROM note");
+            return new TransactionTemplate(new JdbcTransactionManager(pool)).execute(_ -> deleted);
+        });
 
         with(pool).withBean(Expiry.class, () -> notes).run(context -> {
             createOldDay();
@@ -260,6 +260,22 @@ class SchemasIT {
         });
 
         assertThat(texts("SELECT tablename FROM pg_tables")).doesNotContain("outbox_event_20200101");
+    }
+
+    @Test
+    void anUpgradeGivesWayToALongReader(CapturedOutput log) throws IOException, SQLException {
+        new JdbcTemplate(database)
+                .execute(new ClassPathResource(OutboxTable.SCHEMA.scripts().getFirst()).getContentAsString(UTF_8));
+        try (var reader = database.getConnection();
+                var statement = reader.createStatement()) {
+            statement.execute("BEGIN; SELECT FROM outbox_event");
+            with(database).run(this::assertAppends);
+        }
+        assertThat(log).containsPattern("not up to date .*lock timeout.*2-outbox-headers.sql");
+
+        with(database).run(this::assertAppends);
+
+        assertThat(texts("SELECT headers FROM outbox_event")).hasSize(2);
     }
 
     @Test

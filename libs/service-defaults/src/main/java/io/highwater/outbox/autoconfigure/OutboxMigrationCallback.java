@@ -1,16 +1,13 @@
 package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.Inbox;
-import io.highwater.outbox.schema.Catalog;
 import io.highwater.outbox.schema.OutboxTable;
-import io.highwater.outbox.schema.Tables;
-import java.util.List;
+import io.highwater.outbox.schema.Schemas;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
@@ -36,26 +33,26 @@ final class OutboxMigrationCallback implements Callback {
     @Override
     public void handle(Event event, Context context) {
         var database = new SingleConnectionDataSource(context.getConnection(), true);
-        var jdbc = JdbcClient.create(database);
-        if (event == Event.BEFORE_EACH_MIGRATE) {
-            new OutboxTable(database).freeUsualPublication();
-            return;
-        }
-        for (var schema : List.of(OutboxTable.SCHEMA, Inbox.SCHEMA)) {
-            var version = new Catalog(jdbc, Tables.DEFAULT).versionOf(schema);
-            if (version > 0) {
-                schema.scripts().stream()
-                        .skip(version)
+        // The scripts of the inbox come with the listeners.
+        var present = Stream.of(OutboxTable.SCHEMA, Inbox.SCHEMA)
+                .filter(schema -> new ClassPathResource(schema.scripts().getLast()).exists());
+        switch (event) {
+            case BEFORE_EACH_MIGRATE -> new OutboxTable(database).freeUsualPublication();
+            case AFTER_EACH_MIGRATE ->
+                present.flatMap(schema -> schema.scripts().stream().skip(1))
                         .map(ClassPathResource::new)
-                        .filter(ClassPathResource::exists) // Those of the inbox come with the listeners.
                         .forEach(script -> ScriptUtils.executeSqlScript(context.getConnection(), script));
+            default -> {
+                var schemas = new Schemas(database);
+                present.filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::migrate);
             }
         }
     }
 
+    /// Tables that are in use get a transaction each: a listener locks them in the other order.
     @Override
     public boolean canHandleInTransaction(Event event, Context context) {
-        return true;
+        return event != Event.AFTER_MIGRATE;
     }
 
     @Override

@@ -17,10 +17,16 @@ final class MessageTypes {
                 return ((MessageType) annotation).value();
             }
         }
-        if (Stream.of(message.getAnnotations())
-                .anyMatch(each -> each.annotationType().getName().equals(EXTERNALIZED))) {
+        if (isExternalized(message)) {
             return message.getSimpleName() + ".v1";
         }
         throw new IllegalArgumentException(message.getName() + " has no @MessageType");
+    }
+
+    private static boolean isExternalized(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                        .anyMatch(each -> each.annotationType().getName().equals(EXTERNALIZED))
+                || Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                        .anyMatch(MessageTypes::isExternalized);
     }
 }
