@@ -32,7 +32,7 @@ public final class PayloadReader {
                 throw new UndecodableMessageException(name + " is missing");
             }
             if (NullFields.check(payload, name)) {
-                absentFields.check(bytes, type, name);
+                absentFields.check(payload, bytes, name);
             }
             return payload;
         } catch (JacksonException e) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
 import java.time.Instant;
@@ -106,6 +107,16 @@ class PayloadReaderTest {
     }
 
     @Test
+    void neitherTheOrderOfElementsNorADerivedFieldMatters() {
+        var read = reader.read(message("""
+            {"note": null, "parts": [{"fullName": null, "parts": null},
+                {"fullName": "a", "parts": [{"fullName": null, "parts": []}]}]}\
+            """), Reversed.class);
+
+        assertThat(read.parts()).extracting(Plain::fullName).containsExactly("a", null);
+    }
+
+    @Test
     void whatCannotBeReadBackIsWrittenOnlyOnRequest() {
         var payload = new Drawing(new Circle(1));
 
@@ -137,6 +148,18 @@ class PayloadReaderTest {
             List<String> tags) {
         Mixed {
             tags = tags == null ? List.of() : tags;
+        }
+    }
+
+    @NullUnmarked
+    record Reversed(
+            String note, List<Plain> parts, @JsonUnwrapped Plain more) {
+        Reversed {
+            parts = parts.reversed();
+        }
+
+        public int getNoteLength() {
+            return note.length();
         }
     }
 

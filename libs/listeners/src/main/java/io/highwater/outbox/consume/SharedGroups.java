@@ -31,7 +31,11 @@ final class SharedGroups {
             MessageListenerContainerFactory factory, Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories) {
         this.typed = factory.typedContainers();
         this.starting = factory.waitingForTopics();
-        this.hasSeveralClusters = factories.anyMatch(other -> !clusterOf(other).equals(clusterOf(factory)));
+        this.hasSeveralClusters = Stream.concat(factories, Stream.of(factory))
+                        .flatMap(SharedGroups::clusterOf)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /// @param others those of all `@KafkaListener` annotations, typed or not
@@ -70,13 +74,13 @@ final class SharedGroups {
         return container.isAutoStartup() || starting.contains(container);
     }
 
-    /// The setting is a list or a text.
-    private static String clusterOf(AbstractKafkaListenerContainerFactory<?, ?, ?> factory) {
+    /// Empty if it is not known. The setting is a list or a text.
+    private static Stream<String> clusterOf(AbstractKafkaListenerContainerFactory<?, ?, ?> factory) {
         var consumers = factory.getConsumerFactory();
         var servers = consumers instanceof DefaultKafkaConsumerFactory<?, ?> known
                 ? known.getConfigurationProperties().get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG)
                 : null;
-        return StringUtils.deleteAny(String.valueOf(servers), "[] ");
+        return Stream.ofNullable(servers).map(setting -> StringUtils.deleteAny(String.valueOf(setting), "[] "));
     }
 
     /// What `named` names and `reader` reads, too.

@@ -1,10 +1,12 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.contracts.MessageType;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.consume.Routes.Route;
 import io.highwater.outbox.schema.SetupException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -56,6 +58,10 @@ final class TypedRoutes implements Routes {
     private static void add(Collection<Class<?>> classes, boolean once, Map<String, Route> routes) {
         classes.stream().flatMap(TypedRoutes::messages).forEach(message -> {
             var name = MessageTypes.of(message).orElseThrow();
+            if (Modifier.isAbstract(message.getModifiers()) && !message.isAnnotationPresent(MessageType.class)) {
+                throw new SetupException(
+                        "A listener takes %s, whose events are not known: seal it.".formatted(message.getName()));
+            }
             var other = routes.put(name, new Route(message, once));
             if (other != null && !other.type().equals(message)) {
                 throw new SetupException("A listener reads %s both as %s and as %s: give each its own @MessageType."

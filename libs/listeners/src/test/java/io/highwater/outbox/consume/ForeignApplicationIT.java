@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Inbox.Identity;
@@ -27,6 +28,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -158,6 +160,13 @@ class ForeignApplicationIT {
     }
 
     @Test
+    void aListenerThatCouldNotTellItsEventsIsRefused() {
+        assertRefused(
+                application.withBean(Receiver.class, () -> new NoteReceiver("desk", "loans", LoanEvent.class, _ -> {})),
+                "seal it");
+    }
+
+    @Test
     void theTransactionManagerOfAnotherDatabaseIsRefused() {
         var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("orders"), "orders", "orders");
 
@@ -170,15 +179,16 @@ class ForeignApplicationIT {
     }
 
     private static void assertRefused(ApplicationContextRunner application, String sentence) {
-        application.run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
+        application.run(context -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
                 .isInstanceOf(SetupException.class)
                 .hasMessageContaining(sentence));
     }
 
     @MessageType("Note.v1")
     record Note() {}
+
+    @Externalized(topic = "loans")
+    interface LoanEvent {}
 
     static class Typed {
         @KafkaListener(topics = {"notes", "${topic}"})

@@ -58,6 +58,11 @@ final class Publication {
         if (!hasTheOutbox(name)) {
             statements.execute(statement());
         }
+        if (!hasTheOutbox(name)) {
+            throw new SetupException(("The publication %s lacks publish_via_partition_root = true:"
+                            + " set it, or name another in highwater.outbox.publication.")
+                    .formatted(name));
+        }
         if (!name.equals(USUAL)) {
             LOG.info(
                     "the relay's source for this outbox needs the table {}.{} and the publication {}",

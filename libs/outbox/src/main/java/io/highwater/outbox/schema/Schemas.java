@@ -66,10 +66,10 @@ public final class Schemas {
         if (version >= schema.scripts().size()) {
             return;
         }
-        if (version < schema.required()) {
+        if (version == 0) {
             transactions.run(() -> applyMissing(schema));
         } else {
-            applyOptional(schema);
+            upgrade(schema, version);
         }
     }
 
@@ -99,7 +99,7 @@ public final class Schemas {
     }
 
     /// Other instances use the tables. While a script waits for a long reader, such as a backup, they wait behind it.
-    private void applyOptional(Schema schema) {
+    private void upgrade(Schema schema, int version) {
         try {
             new RetryTemplate(WHILE_LOCKED)
                     .invoke(() -> transactions.run(() -> {
@@ -107,6 +107,9 @@ public final class Schemas {
                         applyMissing(schema);
                     }));
         } catch (SetupException | DataAccessException e) {
+            if (version < schema.required()) {
+                throw e;
+            }
             LOG.warn(
                     "The tables of the {} are not up to date ({}): start again, or apply {} as their owner.",
                     schema.name(),
