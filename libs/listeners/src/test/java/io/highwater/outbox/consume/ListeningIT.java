@@ -46,10 +46,12 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.support.KafkaHeaders;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
+import org.springframework.test.annotation.DirtiesContext;
 
 /// From a record to its handler and back, over a broker.
 @SpringBootTest(classes = TestApplication.class)
 @Import(ListeningIT.Handlers.class)
+@DirtiesContext // At the JVM's end, the listeners' last commit would wait for a broker that has stopped.
 class ListeningIT {
     static {
         TestDatabase.useForServices();
