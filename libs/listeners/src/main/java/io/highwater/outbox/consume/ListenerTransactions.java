@@ -53,7 +53,7 @@ final class ListenerTransactions {
     private void requireOwnTransaction() {
         if (!guard.isOwnTransaction()) {
             throw new SetupException("The primary transaction manager is not that of the primary data source:"
-                    + " mark both of the inbox's database as @Primary.");
+                    + " put @Primary on the inbox's data source and on its manager.");
         }
     }
 

@@ -130,7 +130,7 @@ public final class OutboxDays {
             """)).param("first", tableOf(firstKept)).update();
     }
 
-    /// A day that was detached, for an archive say, is no longer the outbox's.
+    /// Drops only attached partitions: an operator may have detached one to archive it.
     private List<String> dropConfirmed() {
         boundTheWait();
         var days = jdbc.sql(tables.in("""
