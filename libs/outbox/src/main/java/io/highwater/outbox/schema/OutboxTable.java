@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class OutboxTable {
     static final String NAME = "outbox_event";
 
-    /// The outbox, its daily partitions, its publication, and the row that keeps the relay's slot moving.
+    /// The outbox, its daily partitions and its publication.
     public static final Schema SCHEMA = new Schema(
             "outbox",
             NAME,
@@ -31,14 +31,13 @@ public final class OutboxTable {
 
     private static final String MAY_READ = """
         SELECT has_table_privilege(oid, 'outbox_event', 'SELECT')
-            AND has_table_privilege(oid, 'relay_heartbeat', 'UPDATE')
             AND has_schema_privilege(oid, :schema::text, 'USAGE')
         FROM pg_roles WHERE rolname = :role\
         """;
 
     private static final String GRANTS = """
-        SELECT format('GRANT USAGE ON SCHEMA %2$I TO %1$I; GRANT SELECT ON outbox_event TO %1$I; '
-            'GRANT SELECT, INSERT, UPDATE ON relay_heartbeat TO %1$I', :role::text, :schema::text)\
+        SELECT format('GRANT USAGE ON SCHEMA %2$I TO %1$I; GRANT SELECT ON outbox_event TO %1$I',
+            :role::text, :schema::text)\
         """;
 
     private final JdbcTemplate statements;

@@ -97,9 +97,7 @@ class SchemasIT {
         asSuperuser(name, "CREATE ROLE \"Late \"\"relay\"\"\"");
         started.run(this::assertAppends);
 
-        asSuperuser(
-                name,
-                "SET ROLE \"Late \"\"relay\"\"\"; SELECT FROM outbox_event; UPDATE relay_heartbeat SET at = now()");
+        asSuperuser(name, "SET ROLE \"Late \"\"relay\"\"\"; SELECT FROM outbox_event");
     }
 
     @Test
