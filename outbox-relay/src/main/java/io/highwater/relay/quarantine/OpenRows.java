@@ -1,11 +1,12 @@
 package io.highwater.relay.quarantine;
 
-import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.apache.kafka.common.TopicPartition;
 
 /// The quarantined rows without a decision. It holds the oldest ones and only counts the others: a missing topic can
@@ -15,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 final class OpenRows {
     private final int capacity;
     private final Map<String, Entry> held = new LinkedHashMap<>();
-    private final Map<String, Instant> decidedUpTo = new HashMap<>();
+    private final Map<String, Decision> lastDecisions = new HashMap<>();
     private long onlyCounted;
 
     /// A row and where its record is.
@@ -26,31 +27,42 @@ final class OpenRows {
         this.capacity = capacity;
     }
 
-    /// A row that was quarantined more than once is one row.
+    /// A row that was quarantined more than once is one row. One that has the id of another source's or topic's row
+    /// gets a longer id.
     void add(Entry entry) {
-        var row = entry.row();
+        var row = hasIdOfAnother(entry.row()) ? entry.row().withDistinctId() : entry.row();
         if (isDecided(row)) {
             return;
         }
         if (held.containsKey(row.id()) || (onlyCounted == 0 && held.size() < capacity)) {
-            held.put(row.id(), entry);
+            held.put(row.id(), new Entry(row, entry.partition(), entry.offset()));
         } else {
             onlyCounted++;
         }
     }
 
+    private boolean hasIdOfAnother(QuarantinedRow row) {
+        var open = held.get(row.id());
+        var decision = lastDecisions.get(row.id());
+        var distinctId = row.withDistinctId().id();
+        return (open != null && !row.goes(open.row().source(), open.row().topic()))
+                || wasDecided(distinctId)
+                || (decision != null && decision.topic() != null && !row.goes(decision.source(), decision.topic()));
+    }
+
     void add(Decision decision) {
-        decidedUpTo.merge(decision.id(), decision.quarantinedAt(), (one, other) -> one.isAfter(other) ? one : other);
+        lastDecisions.merge(
+                decision.id(), decision, BinaryOperator.maxBy(Comparator.comparing(Decision::quarantinedAt)));
         find(decision.id()).filter(entry -> isDecided(entry.row())).ifPresent(_ -> held.remove(decision.id()));
     }
 
     private boolean isDecided(QuarantinedRow row) {
-        var upTo = decidedUpTo.get(row.id());
-        return upTo != null && !row.at().isAfter(upTo);
+        var decision = lastDecisions.get(row.id());
+        return decision != null && !row.at().isAfter(decision.quarantinedAt());
     }
 
     boolean wasDecided(String id) {
-        return decidedUpTo.containsKey(id);
+        return lastDecisions.containsKey(id);
     }
 
     Optional<Entry> find(String id) {

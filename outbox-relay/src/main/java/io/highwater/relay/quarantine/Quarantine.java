@@ -94,8 +94,7 @@ public class Quarantine implements SmartLifecycle {
                         ? new Answer.Impossible("Row %s was already redriven or discarded.".formatted(id))
                         : new Answer.NoSuchRow("There is no such row among the oldest rows of the quarantine.");
             }
-            var decision = new Decision(
-                    id, action, reason, operator, Instant.now(), entry.row().at());
+            var decision = Decision.about(entry.row(), action, reason, operator, Instant.now());
             if (action == Decision.Action.REDRIVE) {
                 return redrive(topics, entry, decision);
             }

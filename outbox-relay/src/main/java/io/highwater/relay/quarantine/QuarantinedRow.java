@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.forwarding.QuarantineRecords;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /// What an operator sees of a row in the quarantine. Long texts are shortened; what the row lacks is empty.
 ///
-/// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL
+/// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL. It has a
+///               suffix if a row of another source or topic came first with this id
 /// @param source the relay's name for its database
 /// @param reason a [io.highwater.relay.forwarding.Refusal.Reason], a colon and the details
 /// @param at     when it was quarantined
@@ -29,6 +32,16 @@ public record QuarantinedRow(
                 header(record, QuarantineRecords.REASON) + ": " + header(record, QuarantineRecords.DETAIL),
                 Instant.ofEpochMilli(record.timestamp()),
                 record.value() == null ? "" : shorten(record.value()));
+    }
+
+    boolean goes(@Nullable String fromSource, String toTopic) {
+        return source.equals(fromSource) && topic.equals(toTopic);
+    }
+
+    QuarantinedRow withDistinctId() {
+        var digest = UUID.nameUUIDFromBytes((source + " " + topic).getBytes(UTF_8));
+        return new QuarantinedRow(
+                id + "-" + digest.toString().substring(0, 8), source, topic, key, type, reason, at, payload);
     }
 
     private static String header(ConsumerRecord<byte[], byte[]> record, String name) {

@@ -3,8 +3,11 @@ package io.highwater.relay.quarantine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenRowsTest {
     private final OpenRows open = new OpenRows(2);
@@ -36,8 +39,29 @@ class OpenRowsTest {
         assertThat(open.hasRoomForCounted()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"orders, other, 0", "orders, other, 1", "returns, t, 0"})
+    void rowsThatShareAnIdAreSettledOneByOne(String source, String topic, int settled) {
+        var rows = List.of(row("a", 1), row("a", source, topic, 1));
+        rows.forEach(open::add);
+        var listed = open.oldest(9);
+        assertThat(listed).extracting(QuarantinedRow::id).hasSize(2).doesNotHaveDuplicates();
+
+        var decision = Decision.about(listed.get(settled), Decision.Action.DISCARD, "r", "olga", Instant.EPOCH);
+        open.add(decision);
+        var afterRestart = new OpenRows(2);
+        afterRestart.add(decision);
+        rows.forEach(afterRestart::add);
+
+        assertThat(open.oldest(9)).containsExactly(listed.get(1 - settled)).isEqualTo(afterRestart.oldest(9));
+    }
+
     private static OpenRows.Entry row(String id, long second) {
-        var row = new QuarantinedRow(id, "orders", "t", "k", "T.v1", "", Instant.ofEpochSecond(second), "{}");
+        return row(id, "orders", "t", second);
+    }
+
+    private static OpenRows.Entry row(String id, String source, String topic, long second) {
+        var row = new QuarantinedRow(id, source, topic, "k", "T.v1", "", Instant.ofEpochSecond(second), "{}");
         return new OpenRows.Entry(row, new TopicPartition("outbox_quarantine", 0), second);
     }
 
