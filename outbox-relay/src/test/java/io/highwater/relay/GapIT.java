@@ -180,6 +180,7 @@ class GapIT {
         database.insert(topic + "_late", "alice", "{}");
         insertFive();
         awaitWaitingFor(Link.TOPIC, topic + "_late");
+        assertThat(status().missingTopic()).isEqualTo(topic + "_late");
 
         createTopic(topic + "_late");
 

@@ -10,14 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
 /// The rules of a [Diagnosis], from the links that depend on nothing to those that depend on all others. A link is
 /// blamed for standing still only when all that it needs is known to work.
 final class Rules {
-    private static final Pattern MISSING_TOPIC = Pattern.compile("topic (\\S+) does not exist");
 
     /// Components of a health report that have a rule of their own.
     private static final Set<String> OTHER_LINKS = Set.of("db", "listeners", "providers");
@@ -160,11 +158,7 @@ final class Rules {
     }
 
     private static Optional<String> missedBy(Relay.Source source) {
-        return MISSING_TOPIC
-                .matcher(source.cause())
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
+        return Optional.ofNullable(source.missingTopic());
     }
 
     private Optional<Stop> topic(String name, Observation.Log log) {

@@ -40,7 +40,8 @@ public interface Relay {
             @Nullable Instant lastErrorAt,
             @Nullable Instant lastSentAt,
             long sent,
-            int restarts) {
+            int restarts,
+            @Nullable String missingTopic) {
         public boolean isFlowing() {
             return state.equals("STREAMING") && waiting == null;
         }

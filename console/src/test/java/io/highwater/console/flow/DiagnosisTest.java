@@ -141,7 +141,10 @@ class DiagnosisTest {
 
     @Test
     void theMissingTopicOfAnotherApplicationIsNamedToo() {
-        sources.put("loyalty", waitsAt("TOPIC", "topic points does not exist"));
+        sources.put(
+                "loyalty",
+                new Relay.Source(
+                        "STREAMING", null, "any words", "TOPIC", null, null, 0L, 0, null, null, null, 0, 0, "points"));
 
         assertThat(blamed()).containsExactly("TOPIC [points]");
     }
@@ -214,10 +217,10 @@ class DiagnosisTest {
     }
 
     private static Relay.Source waitsAt(String link, String cause) {
-        return new Relay.Source("STREAMING", null, cause, link, null, null, 0L, 0, null, null, null, 0, 0);
+        return new Relay.Source("STREAMING", null, cause, link, null, null, 0L, 0, null, null, null, 0, 0, null);
     }
 
     private static Relay.Source source(String state) {
-        return new Relay.Source(state, null, null, null, null, null, 0L, 0, null, null, null, 0, 0);
+        return new Relay.Source(state, null, null, null, null, null, 0L, 0, null, null, null, 0, 0, null);
     }
 }

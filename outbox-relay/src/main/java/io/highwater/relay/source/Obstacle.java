@@ -1,6 +1,13 @@
 package io.highwater.relay.source;
 
+import org.jspecify.annotations.Nullable;
 /// What keeps the rows of a source from flowing.
 ///
 /// @param what one sentence for the person on call
-record Obstacle(Link link, String what) {}
+/// @param missingTopic set at the link `TOPIC`
+
+record Obstacle(Link link, String what, @Nullable String missingTopic) {
+    Obstacle(Link link, String what) {
+        this(link, what, null);
+    }
+}

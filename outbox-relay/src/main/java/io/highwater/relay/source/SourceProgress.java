@@ -99,7 +99,7 @@ final class SourceProgress implements ForwardingListener {
 
     @Override
     public void waitsForTopic(String topic) {
-        waits(new Obstacle(Link.TOPIC, "topic %s does not exist".formatted(topic)));
+        waits(new Obstacle(Link.TOPIC, "topic %s does not exist".formatted(topic), topic));
     }
 
     private void waits(Obstacle obstacle) {

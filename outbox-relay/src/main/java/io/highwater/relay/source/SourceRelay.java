@@ -173,7 +173,8 @@ final class SourceRelay {
                 progress.lastSentAt(),
                 progress.sent(),
                 progress.quarantined(),
-                restarts);
+                restarts,
+                obstacle == null ? null : obstacle.missingTopic());
     }
 
     private static String name(State state) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param heals      how often the table was read because the stream may have had a gap
 /// @param lastError  the last failure, however long ago; null if there was none
 /// @param restarts   how many engines ended without being told to
+/// @param missingTopic the topic that is waited for, at the link `TOPIC`
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceStatus(
         String state,
@@ -36,7 +37,48 @@ public record SourceStatus(
         @Nullable Instant lastSentAt,
         long sent,
         long quarantined,
-        int restarts) {
+        int restarts,
+        @Nullable String missingTopic) {
+
+    /// A status that names no missing topic.
+    public SourceStatus(
+            String state,
+            @Nullable String detail,
+            String database,
+            String slot,
+            @Nullable Delivery delivery,
+            @Nullable Long lagBytes,
+            long lagSeconds,
+            @Nullable String waiting,
+            @Nullable Link link,
+            @Nullable Instant completeUpTo,
+            long heals,
+            @Nullable String lastError,
+            @Nullable Instant lastErrorAt,
+            @Nullable Instant lastSentAt,
+            long sent,
+            long quarantined,
+            int restarts) {
+        this(
+                state,
+                detail,
+                database,
+                slot,
+                delivery,
+                lagBytes,
+                lagSeconds,
+                waiting,
+                link,
+                completeUpTo,
+                heals,
+                lastError,
+                lastErrorAt,
+                lastSentAt,
+                sent,
+                quarantined,
+                restarts,
+                null);
+    }
 
     /// Whether rows flow.
     public boolean isStreaming() {
