@@ -122,7 +122,7 @@
       -->server/KafkaMetricsIT|server/LogDirectoriesIT|server/OffsetAdminIT|server/ProducerConsumerIT|<!--
       -->server/QuotasIT|server/RandomMessages|server/ReassignmentIT|server/ReplicationIT|server/RunningCluster|<!--
       -->server/SourceTest|server/TopicFormatIT|server/TransactionsIT|server/UnusableStartIT|smtp/FakeMailServer|<!--
-      -->source/SupervisorTest|spring/SpringIT|store/SimulatedDisk|system/AccessIT|system/ConsolePagesIT|<!--
+      -->spring/SpringIT|store/SimulatedDisk|system/AccessIT|system/ConsolePagesIT|<!--
       -->system/InsightsTrials|system/SteadyOrders|testcontainers/HighwaterContainerIT|testkit/EmbeddedBrokerIT|<!--
       -->tool/ToolRunner|transaction/RequestWalk|twilio/TwilioProviderIT<!--
     --></errorprone.unchecked.tests>

@@ -11,14 +11,21 @@ import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/// A relay with the one source `orders`, without the application around it, which takes seconds to start.
+/// A relay with one source, without the application around it, which takes seconds to start.
 record BareRelay(Relays relays, MeterRegistry meters) implements AutoCloseable {
+    /// With the source `orders`.
+    ///
     /// @param more settings, without the prefix `highwater.`
     static BareRelay start(OutboxDatabase database, String bootstrapServers, Path directory, Map<String, String> more) {
         var values = new HashMap<>(more);
+        values.put("relay.sources.orders.url", database.url());
+        return start(bootstrapServers, directory, values);
+    }
+
+    static BareRelay start(String bootstrapServers, Path directory, Map<String, String> more) {
+        var values = new HashMap<>(more);
         values.put("relay.bootstrap-servers", bootstrapServers);
         values.put("relay.data-directory", directory.toString());
-        values.put("relay.sources.orders.url", database.url());
         var settings =
                 new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("relay", RelaySettings.class);
         var meters = new SimpleMeterRegistry();
@@ -28,11 +35,11 @@ record BareRelay(Relays relays, MeterRegistry meters) implements AutoCloseable {
     }
 
     SourceStatus status() {
-        return relays.status("orders").orElseThrow();
+        return relays.status(relays.names().getFirst()).orElseThrow();
     }
 
     void act(Relays.Action action) {
-        relays.act("orders", action);
+        relays.act(relays.names().getFirst(), action);
     }
 
     @Override

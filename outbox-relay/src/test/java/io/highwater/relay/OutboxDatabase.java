@@ -1,12 +1,16 @@
 package io.highwater.relay;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestServer;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 
 /// A PostgreSQL server that can be stopped and started on its data, with the outbox table as a service's migration
 /// makes it, save for the checks that keep poison out: the relay has to stand it.
@@ -28,19 +32,34 @@ final class OutboxDatabase implements AutoCloseable {
     };
 
     private final TestServer postgres;
+    private final String nameInUrl;
 
-    private OutboxDatabase(TestServer postgres) {
+    private OutboxDatabase(TestServer postgres, String nameInUrl) {
+        this.nameInUrl = nameInUrl;
         this.postgres = postgres;
     }
 
     static OutboxDatabase start() throws SQLException {
+        return start(Postgres::start);
+    }
+
+    static OutboxDatabase start(Function<Map<String, String>, TestServer> server) throws SQLException {
         // The relay is shown what is flushed, and the embedded server's own default is to flush five times a second.
         var settings = Map.of(
-                "wal_level", "logical", "max_replication_slots", "10", "synchronous_commit", "on", "fsync", "off");
-        var database = new OutboxDatabase(Postgres.start(settings));
+                "wal_level", "logical", "max_replication_slots", "20", "synchronous_commit", "on", "fsync", "off");
+        var database = new OutboxDatabase(server.apply(settings), "postgres");
         database.execute("CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay'");
         database.createTable();
         return database;
+    }
+
+    /// A further database of this server, with a published outbox.
+    OutboxDatabase another(String name) throws SQLException {
+        execute("CREATE DATABASE \"%s\"".formatted(name));
+        var other = new OutboxDatabase(postgres, URLEncoder.encode(name, UTF_8));
+        other.createTable();
+        other.publish();
+        return other;
     }
 
     void createTable() throws SQLException {
@@ -56,7 +75,7 @@ final class OutboxDatabase implements AutoCloseable {
     }
 
     String url() {
-        return "jdbc:postgresql://%s:%s/postgres".formatted(host(), port());
+        return Postgres.jdbcUrl(postgres, nameInUrl);
     }
 
     void publish() throws SQLException {
@@ -112,6 +131,15 @@ final class OutboxDatabase implements AutoCloseable {
         }
     }
 
+    String text(String query) throws SQLException {
+        try (var connection = connect();
+                var statement = connection.createStatement();
+                var result = statement.executeQuery(query)) {
+            result.next();
+            return result.getString(1);
+        }
+    }
+
     long count(String query) throws SQLException {
         try (var connection = connect()) {
             return count(connection, query);
@@ -128,8 +156,7 @@ final class OutboxDatabase implements AutoCloseable {
 
     /// As superuser.
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(
-                Postgres.jdbcUrl(postgres, "postgres"), Postgres.SUPERUSER, Postgres.SUPERUSER);
+        return DriverManager.getConnection(url(), Postgres.SUPERUSER, Postgres.SUPERUSER);
     }
 
     @Override

@@ -47,6 +47,17 @@ final class TopicReader implements AutoCloseable {
         return records;
     }
 
+    void readTo(long offset) {
+        var partition = consumer.assignment().iterator().next();
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    poll();
+                    return consumer.position(partition) >= offset;
+                });
+    }
+
     void poll() {
         consumer.poll(Duration.ofMillis(100)).forEach(records::add);
     }

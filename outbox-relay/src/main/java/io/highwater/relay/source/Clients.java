@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -87,7 +89,7 @@ public final class Clients {
     }
 
     /// Of all partitions. Unlike a consumer's end offsets, they lie beyond another source's open transaction.
-    static Map<TopicPartition, Long> highWatermarks(Admin admin, String topic)
+    public static Map<TopicPartition, Long> highWatermarks(Admin admin, String topic)
             throws ExecutionException, InterruptedException {
         var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
                 .flatMap(description -> description.partitions().stream())
@@ -96,13 +98,26 @@ public final class Clients {
         return offsets(admin, partitions, OffsetSpec.latest());
     }
 
-    static Map<TopicPartition, Long> offsets(Admin admin, Iterable<TopicPartition> partitions, OffsetSpec spec)
+    public static Map<TopicPartition, Long> offsets(Admin admin, Iterable<TopicPartition> partitions, OffsetSpec spec)
             throws ExecutionException, InterruptedException {
         var asked = new HashMap<TopicPartition, OffsetSpec>();
         partitions.forEach(partition -> asked.put(partition, spec));
         var offsets = new HashMap<TopicPartition, Long>();
         admin.listOffsets(asked).all().get().forEach((partition, found) -> offsets.put(partition, found.offset()));
         return offsets;
+    }
+
+    /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
+    public static Optional<String> problem(RelaySettings settings) {
+        try (var admin = admin(settings)) {
+            admin.describeCluster().nodes().get();
+            return Optional.empty();
+        } catch (ExecutionException | KafkaException failed) {
+            return Optional.of(complaint(settings, failed));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.of("the relay stops");
+        }
     }
 
     /// What a client's failure means, and the remedy.

@@ -11,8 +11,12 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +32,7 @@ public final class KeptTopics {
         try {
             create(admin, topic, 1, Map.of(RETENTION_MS_CONFIG, FOR_EVER));
         } catch (ExecutionException failed) {
-            if (!PositionTopic.isAboutSettings(failed.getCause())) {
+            if (!isAboutSettings(failed.getCause())) {
                 throw failed;
             }
             create(admin, topic, 1, Map.of());
@@ -36,7 +40,7 @@ public final class KeptTopics {
     }
 
     /// Creates a topic with these settings, unless it exists.
-    static void create(Admin admin, String topic, int partitions, Map<String, String> configuration)
+    public static void create(Admin admin, String topic, int partitions, Map<String, String> configuration)
             throws ExecutionException, InterruptedException {
         try {
             admin.createTopics(List.of(
@@ -48,6 +52,13 @@ public final class KeptTopics {
                 throw failed;
             }
         }
+    }
+
+    /// Whether the cluster refused a topic for its settings.
+    public static boolean isAboutSettings(@Nullable Throwable failure) {
+        return failure instanceof PolicyViolationException
+                || failure instanceof InvalidConfigurationException
+                || failure instanceof InvalidRequestException;
     }
 
     /// Switches off the expiry of a topic that has no retention of its own. A refusal is logged.

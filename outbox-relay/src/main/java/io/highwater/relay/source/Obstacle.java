@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// @param what one sentence for the person on call
 /// @param missingTopic set at the link `TOPIC`
 
-record Obstacle(Link link, String what, @Nullable String missingTopic) {
-    Obstacle(Link link, String what) {
+public record Obstacle(Link link, String what, @Nullable String missingTopic) {
+    public Obstacle(Link link, String what) {
         this(link, what, null);
     }
 }

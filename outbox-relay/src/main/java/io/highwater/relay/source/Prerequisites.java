@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
-record Prerequisites(Source source, Connection connection) {
+public record Prerequisites(Source source, Connection connection) {
     /// Debezium also ignores the case.
     private static final String TABLE = " FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
             + " WHERE lower(n.nspname || '.' || c.relname) = lower(?)";
 
     /// @param hasSlot whether the relay can continue in the write-ahead log; otherwise it starts by reading the table
-    Optional<String> firstMissing(boolean hasSlot) throws SQLException {
+    public Optional<String> firstMissing(boolean hasSlot) throws SQLException {
         var table = source.table();
         var publication = source.publication();
         if (!exists("SELECT 1 WHERE current_setting('wal_level') = 'logical'")) {

@@ -76,7 +76,7 @@ public record RelaySettings(
     /// Bytes of rows that may wait in the queue of one source: `engineMemory`, or less if all sources together could
     /// otherwise fill more than half of the heap. A source holds that much up to six times: fetched by a snapshot,
     /// queued, in flight as text (two bytes for a character at worst), as records, and in the producer.
-    long queueBytes(long heapBytes) {
+    public long queueBytes(long heapBytes) {
         return Math.min(
                 engineMemory.toBytes(),
                 heapBytes / 2 / 6 / Math.max(1, enabledSources().size()));

@@ -1,5 +1,6 @@
 package io.highwater.relay.source;
 
+import io.highwater.relay.supervision.SourceRelay;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;

@@ -27,14 +27,14 @@ public final class SourceDatabase {
     ///
     /// @param missing what has to be created first; empty if an engine can be started
     /// @param slot    the state of the source's replication slot
-    record Finding(Optional<Obstacle> missing, Slot slot) {
+    public record Finding(Optional<Obstacle> missing, Slot slot) {
         private static Finding notYet(Link link, String missing) {
             return new Finding(Optional.of(new Obstacle(link, missing)), Slot.UNKNOWN);
         }
     }
 
     /// States of a replication slot.
-    enum Slot {
+    public enum Slot {
         UNKNOWN,
         ABSENT,
         PRESENT,
@@ -50,7 +50,7 @@ public final class SourceDatabase {
     }
 
     /// Checks whether an engine could work here.
-    Finding probe() {
+    public Finding probe() {
         try (var connection = connect()) {
             var slot = slot(connection);
             for (var check = 1; slot == Slot.ACTIVE && check < CHECKS_OF_ACTIVE_SLOT; check++) {
@@ -86,7 +86,7 @@ public final class SourceDatabase {
     }
 
     /// A failure of any call, in one sentence.
-    String explain(SQLException failed) {
+    public String explain(SQLException failed) {
         return switch (String.valueOf(failed.getSQLState())) {
             // PostgreSQL does not tell a client which of the two it is.
             case INVALID_PASSWORD ->
@@ -110,7 +110,7 @@ public final class SourceDatabase {
     }
 
     /// Tells this server's data from every other's.
-    String serverId() throws SQLException {
+    public String serverId() throws SQLException {
         try (var connection = connect()) {
             return text(connection, "SELECT system_identifier FROM pg_control_system()");
         }
@@ -118,7 +118,7 @@ public final class SourceDatabase {
 
     /// Has standby servers keep a copy of a slot that was made without one. PostgreSQL can do this from version 17
     /// on; an older one, and a slot that is as wanted, are left alone. No process may read from the slot.
-    void keepSlotOnStandbys() throws SQLException {
+    public void keepSlotOnStandbys() throws SQLException {
         var query = ("SELECT count(*) FROM pg_replication_slots slot WHERE slot_name = '%s'"
                         + " AND to_jsonb(slot) ->> 'failover' = 'false' AND NOT pg_is_in_recovery()")
                 .formatted(source.slot());
@@ -134,14 +134,23 @@ public final class SourceDatabase {
     }
 
     /// Drops the slot; PostgreSQL refuses if a process reads from it.
-    void dropSlot() throws SQLException {
+    public void dropSlot() throws SQLException {
         try (var connection = connect()) {
             text(connection, "SELECT pg_drop_replication_slot('%s')".formatted(source.slot()));
         }
     }
 
-    /// For {@link LogWatch} and {@link OutboxCatalog}, which keep their connections.
-    Connection connect() throws SQLException {
+    /// Writes a message to the log. The engine confirms the position behind it, also where the outbox has no new row.
+    /// It is transactional, as an engine that resumes waits for the end of a transaction before it confirms again.
+    public static void heartbeat(Connection connection) throws SQLException {
+        text(
+                connection,
+                "SELECT CASE WHEN NOT pg_is_in_recovery()"
+                        + " THEN pg_logical_emit_message(true, 'highwater.heartbeat', '') END");
+    }
+
+    /// A connection for the caller to keep.
+    public Connection connect() throws SQLException {
         return connect(new Properties());
     }
 
@@ -164,7 +173,7 @@ public final class SourceDatabase {
         return DriverManager.getConnection(source.jdbcUrl(), properties);
     }
 
-    static String text(Connection connection, String query) throws SQLException {
+    public static String text(Connection connection, String query) throws SQLException {
         try (var statement = connection.createStatement();
                 var result = statement.executeQuery(query)) {
             result.next();
@@ -173,7 +182,7 @@ public final class SourceDatabase {
         }
     }
 
-    static String firstLine(SQLException failure) {
+    public static String firstLine(SQLException failure) {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 }

@@ -1,5 +1,5 @@
-/// One source database: its settings, the Debezium engine that reads it, and the supervisor that keeps an engine
-/// running.
+/// What a program that embeds the relay uses: settings, status, access to database and cluster, and `Relays`, which
+/// starts it all.
 @NullMarked
 package io.highwater.relay.source;
 

@@ -42,16 +42,6 @@ class RelaySettingsTest {
     }
 
     @Test
-    void aSnapshotFetchesNoMoreOfTheWidestRowsThanFitIntoTheMemoryOfItsSource() {
-        var settings =
-                bind(Map.of("highwater.relay.engine-memory", "2MB", "highwater.relay.sources.shop.database", "shop"));
-
-        var engine = EngineProperties.of(settings.enabledSources().getFirst(), settings, "SELECT");
-
-        assertThat(engine).containsEntry("snapshot.fetch.size", "2");
-    }
-
-    @Test
     void theSourcesShareASmallHeap() {
         var settings = bind(Map.of(
                 "highwater.relay.sources.shop.database",

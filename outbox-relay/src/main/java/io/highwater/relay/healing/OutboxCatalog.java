@@ -1,7 +1,10 @@
-package io.highwater.relay.source;
+package io.highwater.relay.healing;
 
 import io.highwater.relay.continuity.Checkpoint;
 import io.highwater.relay.continuity.Look;
+import io.highwater.relay.source.Prerequisites;
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -96,7 +99,7 @@ final class OutboxCatalog implements AutoCloseable {
 
     /// Gives the engine something to read, also if no row comes.
     void heartbeat() throws SQLException {
-        SourceDatabase.text(connection, LogWatch.HEARTBEAT);
+        SourceDatabase.heartbeat(connection);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.run;
 
 import io.highwater.relay.forwarding.BatchForwarder;
 import io.highwater.relay.forwarding.Forwarder;
@@ -8,6 +8,16 @@ import io.highwater.relay.forwarding.Positions;
 import io.highwater.relay.forwarding.QuarantineRecords;
 import io.highwater.relay.forwarding.RowMapper;
 import io.highwater.relay.forwarding.TransactionForwarder;
+import io.highwater.relay.position.AgreedPosition;
+import io.highwater.relay.position.Placement;
+import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.position.PositionTopic;
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceDatabase;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -44,19 +54,6 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
     /// A commit sends at once. Until then the records wait for each other, so that a broker gets them in one request.
     private static final int UNTIL_COMMIT_MS = 100;
 
-    /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
-    static Optional<String> problem(RelaySettings settings) {
-        try (var admin = Clients.admin(settings)) {
-            admin.describeCluster().nodes().get();
-            return Optional.empty();
-        } catch (ExecutionException | KafkaException failed) {
-            return Optional.of(Clients.complaint(settings, failed));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.of("the relay stops");
-        }
-    }
-
     /// Asks the cluster what it can do, and makes the position that the engine will find the right one. Blocks for
     /// some seconds at most.
     ///
@@ -64,7 +61,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
     /// @throws IllegalStateException if it cannot do what the settings want
     static Outlet open(Source source, RelaySettings settings, ForwardingListener listener) throws SQLException {
         var client = Clients.settings(settings);
-        var file = new PositionFile(EngineProperties.positionFile(source, settings));
+        var file = PositionFile.of(source, settings);
         var patience = new Patience(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
         var topics = new BrokerTopics(settings);
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
@@ -138,7 +135,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
                 Optional.of("the cluster forbids this user transactions or their topic (%s)"
                         .formatted(forbidden.getMessage()));
             case Throwable refused
-            when PositionTopic.isAboutSettings(refused) ->
+            when KeptTopics.isAboutSettings(refused) ->
                 Optional.of("the cluster refuses the compacted topic %s (%s)"
                         .formatted(PositionTopic.NAME, refused.getMessage()));
             case null, default -> Optional.empty();

@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import java.util.List;
 import java.util.Optional;
@@ -12,9 +12,9 @@ import org.apache.kafka.common.utils.Utils;
 /// partitioner than the default, costs only requests.
 ///
 /// @param partitionsOf the partitions of a topic, as the producer knows them
-record Placement(Function<String, List<PartitionInfo>> partitionsOf) {
+public record Placement(Function<String, List<PartitionInfo>> partitionsOf) {
     /// A partition of `topic`; the first one if none has that leader.
-    int beside(ProducerRecord<byte[], byte[]> record, String topic) {
+    public int beside(ProducerRecord<byte[], byte[]> record, String topic) {
         return leaderOf(record)
                 .flatMap(leader -> partitionsOf.apply(topic).stream()
                         .filter(partition -> leader.equals(partition.leader()))

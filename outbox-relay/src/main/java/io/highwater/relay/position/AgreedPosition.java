@@ -1,8 +1,9 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.continuity.Position;
+import io.highwater.relay.source.Source;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -21,13 +22,13 @@ import org.apache.kafka.connect.json.JsonConverter;
 /// | names this cluster | the cluster |
 /// | names another one or none | the file, even if it holds no position: then all kept rows are wanted once more |
 /// | is not there | the cluster |
-final class AgreedPosition {
+public final class AgreedPosition {
     private static final ByteBuffer CLUSTER = ByteBuffer.wrap("cluster".getBytes(UTF_8));
 
     private AgreedPosition() {}
 
     /// The position that the cluster holds, and how it is changed.
-    interface InCluster {
+    public interface InCluster {
         Optional<ByteBuffer> read() throws ExecutionException, InterruptedException;
 
         /// @param position empty for none
@@ -37,7 +38,7 @@ final class AgreedPosition {
     /// Makes both say the same, the cluster first: a crash in between leaves the file right.
     ///
     /// @param key under which the engine looks for its position in the file
-    static void settle(PositionFile file, ByteBuffer key, String clusterId, InCluster cluster)
+    public static void settle(PositionFile file, ByteBuffer key, String clusterId, InCluster cluster)
             throws ExecutionException, InterruptedException {
         var here = ByteBuffer.wrap(clusterId.getBytes(UTF_8));
         var entries = file.read();
@@ -54,7 +55,7 @@ final class AgreedPosition {
     }
 
     /// From now on only the file is kept up to date.
-    static void leaveCluster(PositionFile file) {
+    public static void leaveCluster(PositionFile file) {
         file.read().filter(entries -> entries.containsKey(CLUSTER)).ifPresent(entries -> {
             entries.remove(CLUSTER);
             file.write(entries);
@@ -62,13 +63,13 @@ final class AgreedPosition {
     }
 
     /// All kept rows are wanted once more, wherever they are sent.
-    static void forget(PositionFile file) {
+    public static void forget(PositionFile file) {
         file.write(Map.of());
     }
 
     /// The position that the engine of `source` will find in the file.
     @SuppressWarnings("unchecked") // A position is a JSON object.
-    static Optional<Position> of(Source source, PositionFile file) {
+    public static Optional<Position> of(Source source, PositionFile file) {
         var key = List.of(source.slot(), Map.of("server", source.name()));
         return file.read().orElseGet(Map::of).entrySet().stream()
                 .filter(entry ->

@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.supervision;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.run;
 
 import io.debezium.embedded.Connect;
 import io.debezium.engine.DebeziumEngine;
@@ -7,24 +7,38 @@ import io.debezium.engine.RecordChangeEvent;
 import io.debezium.engine.format.ChangeEventFormat;
 import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingFailedException;
+import io.highwater.relay.forwarding.ForwardingListener;
+import io.highwater.relay.healing.GapGuard;
+import io.highwater.relay.healing.HealingListener;
+import io.highwater.relay.position.AgreedPosition;
+import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.ObstacleException;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One engine with its {@link Outlet} and its {@link GapGuard}, from start to end.
-final class EngineRun {
+public final class EngineRun {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
     private static final Duration BETWEEN_CLOSE_ATTEMPTS = Duration.ofMillis(200);
 
     /// How long a stop waits for the acknowledgements of the batch in flight.
     private static final Duration LAST_BATCH = Duration.ofSeconds(5);
+
+    /// How PostgreSQL before version 18 fails at a change that was written while the publication did not exist.
+    private static final Pattern NO_PUBLICATION = Pattern.compile("publication \".*\" does not exist");
 
     private final Source source;
     private final Outlet outlet;
@@ -38,7 +52,26 @@ final class EngineRun {
 
     private volatile boolean over;
 
-    EngineRun(Source source, RelaySettings settings, Outlet outlet, GapGuard guard, Runnable onPolling) {
+    /// The outlet comes first: it fences an earlier relay, and fetches the position that this one has left.
+    ///
+    /// @param lastFailure why the run before this one has ended
+    /// @param onPolling   runs when the engine has connected
+    public static <L extends ForwardingListener & HealingListener> EngineRun open(
+            Source source, RelaySettings settings, L listener, String lastFailure, Runnable onPolling)
+            throws SQLException, ObstacleException {
+        var outlet = Outlet.open(source, settings, listener);
+        try {
+            var stored = AgreedPosition.of(source, PositionFile.of(source, settings));
+            var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();
+            var guard = GapGuard.open(source, settings, listener, stored, canDrain);
+            return new EngineRun(source, settings, outlet, guard, onPolling);
+        } catch (SQLException | ObstacleException | RuntimeException failed) {
+            outlet.close();
+            throw failed;
+        }
+    }
+
+    private EngineRun(Source source, RelaySettings settings, Outlet outlet, GapGuard guard, Runnable onPolling) {
         this.source = source;
         this.outlet = outlet;
         this.guard = guard;
@@ -55,6 +88,11 @@ final class EngineRun {
                 .using((success, message, failure) -> error.set(describe(success, message, failure)))
                 .notifying(this::forward)
                 .build();
+    }
+
+    /// What this run promises; never `AUTO`.
+    public Delivery delivery() {
+        return outlet.delivery();
     }
 
     private void forward(
@@ -89,7 +127,7 @@ final class EngineRun {
     }
 
     /// Blocks until the engine has ended. Returns why; an engine that was stopped ends without a reason.
-    String run() {
+    public String run() {
         try {
             engine.run();
         } finally {
@@ -103,7 +141,7 @@ final class EngineRun {
 
     /// Asks the engine to end, from another thread than the one in {@link #run}. Blocks until it has been told: an
     /// engine that is just starting or already stopping refuses to be closed.
-    void stop() {
+    public void stop() {
         try {
             var _ = turn.tryAcquire(LAST_BATCH.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {

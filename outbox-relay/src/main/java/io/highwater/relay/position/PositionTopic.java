@@ -1,7 +1,10 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.Source;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -20,15 +23,11 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
 /// Where the positions of all sources are in a cluster that has transactions: a compacted topic, written to in the
 /// transactions of the rows. Keys and values are the engine's own JSON, as in its {@link PositionFile}.
@@ -41,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// is written again with a number before any other.
 ///
 /// Thread-safety: {@link #record} belongs to the engine's thread.
-final class PositionTopic {
+public final class PositionTopic {
     /// With the prefix of internal topics, so that no row can name it and no copy of a cluster contains it.
-    static final String NAME = "__outbox_positions";
+    public static final String NAME = "__outbox_positions";
 
     private static final int FIRST_PARTITION = 0;
     /// A start reads all of them, and fails while one has no leader.
@@ -73,7 +72,7 @@ final class PositionTopic {
     private long sequence;
 
     /// @param database what tells the source's database server from every other
-    PositionTopic(Source source, String database, Map<String, Object> client) {
+    public PositionTopic(Source source, String database, Map<String, Object> client) {
         this.source = source;
         this.database = database.getBytes(UTF_8);
         this.client = client;
@@ -81,7 +80,7 @@ final class PositionTopic {
     }
 
     /// Says that everything up to this row has been sent.
-    ProducerRecord<byte[], byte[]> record(int partition, SourceRecord last) {
+    public ProducerRecord<byte[], byte[]> record(int partition, SourceRecord last) {
         return record(partition, key(last.sourcePartition()), json.fromConnectData(NAME, null, last.sourceOffset()));
     }
 
@@ -94,7 +93,7 @@ final class PositionTopic {
     }
 
     /// Under which the engine keeps the position of this source.
-    byte[] key() {
+    public byte[] key() {
         return key(Map.of("server", source.name()));
     }
 
@@ -104,7 +103,7 @@ final class PositionTopic {
 
     /// Managed clusters refuse settings of a topic that they reserve for themselves, or values that are too small for
     /// them. Then the topic does without.
-    void create(Admin admin) throws ExecutionException, InterruptedException {
+    public void create(Admin admin) throws ExecutionException, InterruptedException {
         if (admin.listTopics().names().get().contains(NAME)) {
             return;
         }
@@ -112,24 +111,17 @@ final class PositionTopic {
         try {
             KeptTopics.create(admin, NAME, Math.clamp(brokers, 1, MOST_PARTITIONS), PREFERRED_CONFIG);
         } catch (ExecutionException failed) {
-            if (!isAboutSettings(failed.getCause())) {
+            if (!KeptTopics.isAboutSettings(failed.getCause())) {
                 throw failed;
             }
             KeptTopics.create(admin, NAME, 1, NEEDED);
         }
     }
 
-    /// Whether the cluster refused a topic for its settings.
-    static boolean isAboutSettings(@Nullable Throwable failure) {
-        return failure instanceof PolicyViolationException
-                || failure instanceof InvalidConfigurationException
-                || failure instanceof InvalidRequestException;
-    }
-
     /// Reads the topic. Only then may positions be written, as their numbers go on from those that are there.
     ///
     /// @param producer its transactions are initialized, so an earlier writer for this source is fenced
-    AgreedPosition.InCluster in(Admin admin, Producer<byte[], byte[]> producer)
+    public AgreedPosition.InCluster in(Admin admin, Producer<byte[], byte[]> producer)
             throws ExecutionException, InterruptedException {
         var stored = lastCommitted(admin);
         sequence = stored.stream()

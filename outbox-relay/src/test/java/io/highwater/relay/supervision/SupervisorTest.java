@@ -1,11 +1,11 @@
-package io.highwater.relay.source;
+package io.highwater.relay.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Supervisor.Effect;
-import io.highwater.relay.source.Supervisor.Event;
-import io.highwater.relay.source.Supervisor.Next;
-import io.highwater.relay.source.Supervisor.State;
+import io.highwater.relay.supervision.Supervisor.Effect;
+import io.highwater.relay.supervision.Supervisor.Event;
+import io.highwater.relay.supervision.Supervisor.Next;
+import io.highwater.relay.supervision.Supervisor.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -275,7 +275,7 @@ class SupervisorTest {
                 default ->
                     timers.isEmpty()
                             ? new Event.TimeIsUp(-1)
-                            : new Event.TimeIsUp(timers.remove(random.nextInt(timers.size())));
+                            : new Event.TimeIsUp(timers.remove(/* index */ random.nextInt(timers.size())));
             };
         }
     }

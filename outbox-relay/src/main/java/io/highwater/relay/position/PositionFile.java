@@ -1,7 +1,9 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,8 +25,12 @@ import org.slf4j.LoggerFactory;
 /// disk, then renamed. A line is `base64(key) base64(value)`; the engine's are JSON inside.
 ///
 /// Thread-safety: one writer at a time.
-record PositionFile(Path path) {
+public record PositionFile(Path path) {
     private static final Logger LOG = LoggerFactory.getLogger(PositionFile.class);
+
+    public static PositionFile of(Source source, RelaySettings settings) {
+        return new PositionFile(settings.dataDirectory().resolve(source.name() + ".position"));
+    }
 
     /// What the file says; empty if there is none. An unreadable file counts as none: the engine then reads the kept
     /// rows again, which repeats messages and loses none.

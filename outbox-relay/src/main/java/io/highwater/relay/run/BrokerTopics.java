@@ -1,6 +1,9 @@
-package io.highwater.relay.source;
+package io.highwater.relay.run;
 
 import io.highwater.relay.forwarding.Topics;
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.RelaySettings;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;

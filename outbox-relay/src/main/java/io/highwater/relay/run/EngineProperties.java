@@ -1,9 +1,12 @@
-package io.highwater.relay.source;
+package io.highwater.relay.run;
 
 import io.highwater.relay.engine.OutboxConnector;
 import io.highwater.relay.engine.WakingQueue;
 import io.highwater.relay.engine.WakingSocketFactory;
-import java.nio.file.Path;
+import io.highwater.relay.position.DurableOffsets;
+import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
 import java.util.Properties;
 
 /// The Debezium settings of one source. What is not said here is Debezium's default.
@@ -85,17 +88,13 @@ final class EngineProperties {
     private static void position(Properties properties, Source source, RelaySettings settings) {
         properties.setProperty("offset.storage", DurableOffsets.class.getName());
         properties.setProperty(
-                DurableOffsets.FILE, positionFile(source, settings).toString());
+                DurableOffsets.FILE, PositionFile.of(source, settings).path().toString());
         // After the last batch of a second, and when the engine ends. What is behind the file is sent again only after
         // a crash, and only to a cluster without transactions.
         properties.setProperty("offset.flush.interval.ms", "1000");
-        // Has the engine confirm what is not a row, too. See SourceRelay, which sees to it that there is something.
+        // Has the engine confirm what is not a row, too. See LogWatch, which sees to it that there is something.
         properties.setProperty(
                 "heartbeat.interval.ms",
                 Long.toString(settings.heartbeatInterval().toMillis()));
-    }
-
-    static Path positionFile(Source source, RelaySettings settings) {
-        return settings.dataDirectory().resolve(source.name() + ".position");
     }
 }

@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -22,7 +22,7 @@ public final class DurableOffsets extends MemoryOffsetBackingStore {
     private static final Logger LOG = LoggerFactory.getLogger(DurableOffsets.class);
 
     /// The engine's setting that names the file.
-    static final String FILE = "highwater.offsets.file";
+    public static final String FILE = "highwater.offsets.file";
 
     private @Nullable PositionFile file;
     private boolean failing;

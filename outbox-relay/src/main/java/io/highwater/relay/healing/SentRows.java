@@ -1,9 +1,12 @@
-package io.highwater.relay.source;
+package io.highwater.relay.healing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,10 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.relay.source.Clients;
+import io.highwater.relay.source.Source;
 import io.highwater.testing.TestBroker;
 import java.util.HashMap;
 import java.util.List;

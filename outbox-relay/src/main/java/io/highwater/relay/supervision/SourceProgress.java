@@ -1,8 +1,12 @@
-package io.highwater.relay.source;
+package io.highwater.relay.supervision;
 
 import io.highwater.relay.continuity.Start;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.Refusal;
+import io.highwater.relay.healing.HealingListener;
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.Obstacle;
+import io.highwater.relay.source.Source;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -16,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /// What has become of one source's rows, over all of its engines: the numbers behind the endpoint and the metrics.
 /// Written by the engine's thread, read by any.
-final class SourceProgress implements ForwardingListener {
+final class SourceProgress implements ForwardingListener, HealingListener {
     private static final Logger LOG = LoggerFactory.getLogger(SourceProgress.class);
 
     private final Source source;
@@ -59,7 +63,8 @@ final class SourceProgress implements ForwardingListener {
                 .register(meters);
     }
 
-    void checksCatalog() {
+    @Override
+    public void checksCatalog() {
         catalogChecks.increment();
     }
 
@@ -126,8 +131,8 @@ final class SourceProgress implements ForwardingListener {
         waiting = null;
     }
 
-    /// A heal begins.
-    void heals(Start.Gap gap) {
+    @Override
+    public void heals(Start.Gap gap) {
         heals.increment();
         if (gap == Start.Gap.SLOT_GONE) {
             slotHeals.increment();
@@ -142,8 +147,8 @@ final class SourceProgress implements ForwardingListener {
         return (long) heals.count();
     }
 
-    /// Every row that was committed before `time` is in the log.
-    void completeUpTo(Instant time) {
+    @Override
+    public void completeUpTo(Instant time) {
         completeUpTo = time;
     }
 

@@ -1,10 +1,15 @@
-package io.highwater.relay.source;
+package io.highwater.relay.healing;
 
 import io.highwater.relay.continuity.Position;
 import io.highwater.relay.continuity.Proof;
 import io.highwater.relay.continuity.Start;
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.RowMapper;
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.ObstacleException;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceDatabase;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// Sees to it that one engine run leaves no row out: it chooses the [Start], and asks the catalog before each batch.
 ///
 /// Thread-safety: opened on the source's loop, then owned by the engine's thread.
-final class GapGuard implements AutoCloseable {
+public final class GapGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GapGuard.class);
 
     private final Source source;
@@ -25,44 +30,38 @@ final class GapGuard implements AutoCloseable {
     private final long table;
     private final Start start;
     private final Proof proof;
-    private final SourceProgress progress;
+    private final HealingListener listener;
 
     /// Only while a heal reads the table.
     private @Nullable SentRows sentRows;
 
-    /// The database lacks what this start needs.
-    static final class UnpreparedException extends Exception {
-        UnpreparedException(String missing) {
-            super(missing);
-        }
-
-        String what() {
-            return String.valueOf(getMessage());
-        }
-    }
-
     private GapGuard(
-            Source source, OutboxCatalog catalog, long table, Start start, Proof proof, SourceProgress progress) {
+            Source source, OutboxCatalog catalog, long table, Start start, Proof proof, HealingListener listener) {
         this.source = source;
         this.catalog = catalog;
         this.table = table;
         this.start = start;
         this.proof = proof;
-        this.progress = progress;
+        this.listener = listener;
     }
 
     /// Drops the slot if the table must be read: only a new slot begins exactly where that reading ends.
     ///
     /// @param stored   the position that the engine will find
     /// @param canDrain see [Start#decide]
-    static GapGuard open(
-            Source source, RelaySettings settings, SourceProgress progress, Optional<Position> stored, boolean canDrain)
-            throws SQLException, UnpreparedException {
+    public static GapGuard open(
+            Source source,
+            RelaySettings settings,
+            HealingListener listener,
+            Optional<Position> stored,
+            boolean canDrain)
+            throws SQLException, ObstacleException {
         var database = new SourceDatabase(source);
         var catalog = new OutboxCatalog(source, database.connect());
         try {
             var identity = catalog.identity()
-                    .orElseThrow(() -> new UnpreparedException("table %s does not exist".formatted(source.table())));
+                    .orElseThrow(() ->
+                            new ObstacleException(Link.OUTBOX, "table %s does not exist".formatted(source.table())));
             var look = catalog.look(identity.table());
             var confirmedLsn = catalog.confirmedLsn();
             var start = Start.decide(stored, identity.under(look), confirmedLsn, canDrain);
@@ -70,34 +69,34 @@ final class GapGuard implements AutoCloseable {
             // After the look, so that the run never takes a broken publication for the right one.
             var missing = catalog.firstMissing(!readsTable);
             if (missing.isPresent()) {
-                throw new UnpreparedException(missing.get());
+                throw new ObstacleException(Link.OUTBOX, missing.get());
             }
             if (!readsTable) {
                 catalog.heartbeat();
             } else if (confirmedLsn.isPresent()) {
                 database.dropSlot();
             }
-            var guard = new GapGuard(source, catalog, identity.table(), start, new Proof(start, look), progress);
+            var guard = new GapGuard(source, catalog, identity.table(), start, new Proof(start, look), listener);
             if (start instanceof Start.Heal(var checkpoint, var gap)) {
-                progress.heals(gap);
+                listener.heals(gap);
                 guard.sentRows = checkpoint.sentBelowXid().isPresent() ? new SentRows(source, settings) : null;
             }
             return guard;
-        } catch (SQLException | UnpreparedException | RuntimeException failed) {
+        } catch (SQLException | ObstacleException | RuntimeException failed) {
             catalog.close();
             throw failed;
         }
     }
 
     /// The query for the rows that a snapshot reads, oldest first.
-    String snapshotQuery() {
+    public String snapshotQuery() {
         var xid = start.checkpoint().sentBelowXid().orElse(0);
         var unproved = xid == 0 ? "" : " WHERE age(xmin) <= age('%s'::xid)".formatted(xid & 0xFFFF_FFFFL);
         return "SELECT * FROM %s%s ORDER BY created_at, id".formatted(source.table(), unproved);
     }
 
     /// Leaves out the rows of a heal that are in their topics.
-    RowMapper mapper() {
+    public RowMapper mapper() {
         return new RowMapper(row -> sentRows != null && sentRows.contains(row));
     }
 
@@ -105,8 +104,8 @@ final class GapGuard implements AutoCloseable {
     ///
     /// @throws ForwardingFailedException if the events must not be sent
     @SuppressWarnings("unchecked") // The connector gives every event a HashMap.
-    void admit(List<SourceRecord> events) {
-        progress.checksCatalog();
+    public void admit(List<SourceRecord> events) {
+        listener.checksCatalog();
         try {
             if (!proof.admits(catalog.look(table))) {
                 throw new ForwardingFailedException(
@@ -125,10 +124,10 @@ final class GapGuard implements AutoCloseable {
     /// The admitted events are in the log.
     ///
     /// @throws ForwardingFailedException if the run has done its part
-    void sent() {
+    public void sent() {
         proof.completeUpTo().ifPresent(time -> {
             sentRows = null;
-            progress.completeUpTo(time);
+            listener.completeUpTo(time);
         });
         if (proof.isDrained()) {
             throw new ForwardingFailedException("table %s was replaced".formatted(source.table()));

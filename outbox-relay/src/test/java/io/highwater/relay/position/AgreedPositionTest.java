@@ -1,4 +1,4 @@
-package io.highwater.relay.source;
+package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

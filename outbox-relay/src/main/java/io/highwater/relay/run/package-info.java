@@ -1,0 +1,5 @@
+/// One run of a Debezium engine, put together with its producer and its guard.
+@NullMarked
+package io.highwater.relay.run;
+
+import org.jspecify.annotations.NullMarked;

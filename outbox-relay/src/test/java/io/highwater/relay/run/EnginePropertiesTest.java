@@ -1,0 +1,22 @@
+package io.highwater.relay.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.relay.source.RelaySettings;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class EnginePropertiesTest {
+    @Test
+    void aSnapshotFetchesNoMoreOfTheWidestRowsThanFitIntoTheMemoryOfItsSource() {
+        var settings = new Binder(new MapConfigurationPropertySource(Map.of(
+                        "highwater.relay.engine-memory", "2MB", "highwater.relay.sources.shop.database", "shop")))
+                .bindOrCreate("highwater.relay", RelaySettings.class);
+
+        var engine = EngineProperties.of(settings.enabledSources().getFirst(), settings, "SELECT");
+
+        assertThat(engine).containsEntry("snapshot.fetch.size", "2");
+    }
+}
