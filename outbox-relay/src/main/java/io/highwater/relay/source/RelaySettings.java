@@ -3,6 +3,7 @@ package io.highwater.relay.source;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -91,8 +92,11 @@ public record RelaySettings(
             Map<String, SourceSettings> sources, String host, int port, String user, String password) {
         var readsShop = sources.values().stream().allMatch(source -> source.url() == null);
         var enabled = new ArrayList<Source>();
+        var seen = new HashSet<Map.Entry<String, SourceSettings>>();
         new TreeMap<>(sources).forEach((name, own) -> {
-            if (or(own.enabled(), readsShop || !own.builtIn() || own.url() != null)) {
+            // Spring binds a source once for each spelling of its name, as in a file and in a variable.
+            var isNew = seen.add(Map.entry(name.replaceAll("[-_]", ""), own));
+            if (isNew && or(own.enabled(), readsShop || !own.builtIn() || own.url() != null)) {
                 var source = new Source(
                         name,
                         or(own.host(), host),
@@ -101,7 +105,7 @@ public record RelaySettings(
                         or(own.user(), user),
                         or(own.password(), password),
                         Map.of(),
-                        or(own.slot(), "outbox_" + name),
+                        or(own.slot(), "outbox_" + name.replace('-', '_')),
                         own.publication(),
                         own.table());
                 enabled.add(own.url() == null ? source : source.at(own.url()));

@@ -78,7 +78,7 @@ class RelaySettingsTest {
 
     @Test
     void aNameThatPostgresCannotUseForASlotIsRefused() {
-        assertThatThrownBy(() -> bind(Map.of("highwater.relay.sources.my-shop.database", "shop")))
+        assertThatThrownBy(() -> bind(Map.of("highwater.relay.sources.my-shop.slot", "outbox_my-shop")))
                 .rootCause()
                 .hasMessageContaining("highwater.relay.sources.my-shop.slot")
                 .hasMessageContaining("outbox_my-shop");

@@ -1,0 +1,35 @@
+package io.highwater.relay;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
+/// Lets a source's name have several words in the environment: `HIGHWATER_RELAY_SOURCES_LOAN_SERVICE_URL`. Spring
+/// Boot takes one word for the key of a map, and would ignore that variable.
+public final class SourceVariables implements EnvironmentPostProcessor {
+    static final ConfigurationPropertyName SOURCES = ConfigurationPropertyName.of("highwater.relay.sources");
+    private static final Pattern VARIABLE =
+            Pattern.compile("highwater_relay_sources_(\\w+_\\w+)_([a-z]+)(?<!built_in)");
+
+    @Override
+    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+        var sources = environment.getPropertySources();
+        if (sources.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)
+                instanceof MapPropertySource variables) {
+            var properties = new HashMap<String, Object>();
+            variables.getSource().forEach((variable, value) -> {
+                var parts = VARIABLE.matcher(variable.toLowerCase(Locale.ROOT));
+                if (parts.matches()) {
+                    properties.put("%s.%s.%s".formatted(SOURCES, parts.group(1), parts.group(2)), value);
+                }
+            });
+            sources.addAfter(variables.getName(), new MapPropertySource("sourceVariables", properties));
+        }
+    }
+}
