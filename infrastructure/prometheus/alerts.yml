@@ -137,7 +137,7 @@ groups:
       - alert: RelayStopped
         expr: >-
           max by (source) (highwater_relay_streaming) == 0
-          unless on (source) highwater_relay_waiting{link!~"engine|standby"} == 1
+          unless on (source) highwater_relay_waiting{link!~"engine|standby|conflict"} == 1
         for: 1m
         labels: {severity: critical, link: relay}
         annotations:

@@ -30,8 +30,9 @@ class ArchitectureTest {
         supervision | source continuity forwarding lease position healing run
         run         | source continuity forwarding lease position healing engine
         quarantine  | source forwarding
-        healing     | source continuity forwarding
+        healing     | source continuity forwarding lease
         position    | source continuity lease
+        lease       | source
         forwarding  | ''
         engine      | ''
         source      | ''
@@ -62,7 +63,7 @@ class ArchitectureTest {
 
     @Test
     void theDecisionsArePure() {
-        var pure = resideInAnyPackage(ROOT + "continuity").or(nameMatching(".*[.]Supervisor([$].*)?"));
+        var pure = resideInAnyPackage(ROOT + "continuity").or(nameMatching(".*[.](Supervisor|Claim|Owner)([$].*)?"));
         var plain = resideInAnyPackage(
                 "java.lang..", "java.util", "java.util.function", "java.util.stream", "java.time", "org.jspecify..");
 

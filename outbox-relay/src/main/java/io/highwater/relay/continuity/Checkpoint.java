@@ -10,7 +10,8 @@ import java.util.OptionalLong;
 ///
 /// @param publication  see [Look#publication]; the position was reached under it
 /// @param table        the OID of the outbox table
-/// @param timeline     the server and its timeline, within which transaction ids can be compared
+/// @param timeline     the database, its timeline and the start of its server, within which transaction ids can be
+///                     compared
 /// @param sentBelowXid the rows of all transactions with a smaller id are in the log, and others may be. Empty during a
 ///                     snapshot that sends every row regardless
 public record Checkpoint(String publication, long table, String timeline, OptionalLong sentBelowXid) {

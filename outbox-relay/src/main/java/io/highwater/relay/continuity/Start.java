@@ -27,7 +27,8 @@ public sealed interface Start {
         SLOT_GONE("the replication slot is gone"),
         SLOT_AHEAD("the replication slot is ahead of the relay's position"),
         PUBLICATION_CHANGED("the publication or its table was changed"),
-        SNAPSHOT_INTERRUPTED("the reading of the table was interrupted");
+        SNAPSHOT_INTERRUPTED("the reading of the table was interrupted"),
+        HISTORY_FORKED("the database was restored or replaced: its log does not have the relay's position");
 
         private final String text;
 
@@ -40,25 +41,37 @@ public sealed interface Start {
         }
     }
 
+    /// The decision where the history is unknown.
+    static Start decide(Optional<Position> stored, Checkpoint now, OptionalLong confirmedLsn, boolean canDrain) {
+        return decide(stored, now, confirmedLsn, History.UNKNOWN, canDrain);
+    }
+
     /// @param stored       where the last engine stopped
     /// @param now          the database as it is; as its `sentBelowXid`, the id of the next transaction
     /// @param confirmedLsn how far the slot has been read; empty if there is none
     /// @param canDrain     false if the slot is known to fail before its end
-    static Start decide(Optional<Position> stored, Checkpoint now, OptionalLong confirmedLsn, boolean canDrain) {
+    static Start decide(
+            Optional<Position> stored, Checkpoint now, OptionalLong confirmedLsn, History history, boolean canDrain) {
         if (stored.isEmpty()) {
-            return new Snapshot(now.sentBelow(OptionalLong.empty()));
+            // A heal can finish a first snapshot. It would take the rows of a repeated one for sent.
+            return new Snapshot(now.sentBelow(confirmedLsn.isEmpty() ? OptionalLong.of(0) : OptionalLong.empty()));
         }
         var position = stored.get();
         var before = position.checkpoint().orElseGet(() -> now.sentBelow(OptionalLong.empty()));
-        var next = now.sentBelow(stillSentBelow(before, now));
+        var next = now.sentBelow(OptionalLong.of(stillSentBelow(before, now, history)));
         if (position.isInSnapshot()) {
-            return next.sentBelowXid().isEmpty() ? new Snapshot(next) : new Heal(next, Gap.SNAPSHOT_INTERRUPTED);
+            return before.sentBelowXid().isEmpty()
+                    ? new Snapshot(now.sentBelow(OptionalLong.empty()))
+                    : new Heal(next, Gap.SNAPSHOT_INTERRUPTED);
         }
         if (confirmedLsn.isEmpty()) {
             return new Heal(next, Gap.SLOT_GONE);
         }
         if (!position.hasPassed(confirmedLsn.getAsLong())) {
             return new Heal(next, Gap.SLOT_AHEAD);
+        }
+        if (history == History.FORKED) {
+            return new Heal(next, Gap.HISTORY_FORKED);
         }
         if (before.publication().equals(now.publication())) {
             return new Resume(next);
@@ -69,16 +82,13 @@ public sealed interface Start {
                 : new Heal(next, Gap.PUBLICATION_CHANGED);
     }
 
-    /// An id says nothing about another table or timeline. And a row keeps only 32 bits of its transaction's id.
-    private static OptionalLong stillSentBelow(Checkpoint before, Checkpoint now) {
-        if (before.sentBelowXid().isEmpty()) {
-            return OptionalLong.empty();
-        }
-        var age = now.sentBelowXid().orElse(0) - before.sentBelowXid().getAsLong();
-        var comparable = before.table() == now.table()
-                && before.timeline().equals(now.timeline())
-                && age >= 0
-                && age < Integer.MAX_VALUE / 2;
-        return comparable ? before.sentBelowXid() : OptionalLong.of(0);
+    /// An id says nothing about another table or history, and a server that was started anew may have been
+    /// restored. And a row keeps only 32 bits of its transaction's id.
+    private static long stillSentBelow(Checkpoint before, Checkpoint now, History history) {
+        var isSameHistory =
+                history == History.UNKNOWN ? before.timeline().equals(now.timeline()) : history == History.SHARED;
+        var xid = before.sentBelowXid().orElse(0);
+        var age = now.sentBelowXid().orElse(0) - xid;
+        return isSameHistory && before.table() == now.table() && age >= 0 && age < Integer.MAX_VALUE / 2 ? xid : 0;
     }
 }

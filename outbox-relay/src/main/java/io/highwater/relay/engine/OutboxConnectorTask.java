@@ -1,9 +1,13 @@
 package io.highwater.relay.engine;
 
 import io.debezium.config.Configuration;
+import io.debezium.connector.postgresql.PostgresConnectorConfig;
 import io.debezium.connector.postgresql.PostgresConnectorTask;
 import io.debezium.connector.postgresql.PostgresOffsetContext;
 import io.debezium.connector.postgresql.PostgresPartition;
+import io.debezium.connector.postgresql.PostgresSchema;
+import io.debezium.connector.postgresql.connection.PostgresConnection;
+import io.debezium.connector.postgresql.connection.ReplicationConnection;
 import io.debezium.pipeline.ChangeEventSourceCoordinator;
 import io.debezium.pipeline.ErrorHandler;
 import java.time.Duration;
@@ -22,17 +26,44 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
 
     private final AtomicBoolean confirming = new AtomicBoolean();
     private volatile @Nullable RuntimeException unconfirmed;
-    private volatile String slot = "";
+    private volatile String source = "";
+    private volatile Configuration given = Configuration.empty();
 
     @Override
     public ChangeEventSourceCoordinator<PostgresPartition, PostgresOffsetContext> start(Configuration settings) {
-        slot = settings.getString("slot.name");
+        given = settings;
+        source = settings.getString("topic.prefix");
         return super.start(settings);
+    }
+
+    /// Debezium puts the publication's name into two string literals as it is. The builder's is compared with the
+    /// catalog. The decoder's is parsed as an identifier, so without quotes its capitals are lost, and with them
+    /// all rows.
+    @Override
+    protected ReplicationConnection buildReplicationConnection(
+            PostgresConnection connection, PostgresSchema schema, PostgresConnectorConfig settings) {
+        var publication = settings.publicationName().replace("'", "''");
+        var identifier = '"' + publication.replace("\"", "\"\"") + '"';
+        var forDecoder = new PostgresConnectorConfig(
+                given.edit().with("publication.name", identifier).build());
+        return ReplicationConnection.builder(forDecoder)
+                .withPublication(publication)
+                .withPublicationAutocreateMode(PostgresConnectorConfig.AutoCreateMode.DISABLED)
+                .withTableFilter(settings.getTableFilters())
+                .withPlugin(PostgresConnectorConfig.LogicalDecoder.PGOUTPUT)
+                .withSlot(settings.slotName())
+                .dropSlotOnClose(false)
+                .createFailOverSlot(given.getBoolean("slot.failover"))
+                .statusUpdateInterval(Duration.ofMillis(given.getLong("status.update.interval.ms")))
+                .withTypeRegistry(connection.getTypeRegistry())
+                .withSchema(schema)
+                .jdbcMetadataConnection(connection)
+                .build();
     }
 
     @Override
     public List<SourceRecord> doPoll() throws InterruptedException {
-        var queue = WakingQueue.of(slot);
+        var queue = WakingQueue.of(source);
         var batch = queue == null ? List.<SourceRecord>of() : queue.take(LONGEST_SLEEP);
         // Debezium's own way to take a batch also throws what the reader failed of.
         return batch.isEmpty() && (queue == null || hasReaderFailed()) ? super.doPoll() : batch;
@@ -50,7 +81,7 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
             throw failure;
         }
         if (confirming.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("confirm-" + slot).start(this::confirm);
+            Thread.ofVirtual().name("confirm-" + source).start(this::confirm);
         } else {
             shouldPerformCommit.set(true);
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Debezium's own way to take a batch ends with up to a millisecond of spinning, because its clock counts whole
 /// milliseconds: for a row that comes alone, that is more work than all the rest.
 ///
-/// Made by the connector through its ServiceLoader, so the task and the socket find it by the name of the slot.
+/// Made by the connector through its ServiceLoader, so the task and the socket find it by the name of the source.
 /// Thread-safety: one reader, one taker; `size` from anywhere.
 public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     /// The value of `queue.provider.type` that selects it.
@@ -31,11 +31,11 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     public static final String MEMORY = "highwater.queue.memory";
 
     private static final String CAPACITY = "max.queue.size";
-    private static final String SLOT = "slot.name";
-    private static final Map<String, WakingQueue> BY_SLOT = new ConcurrentHashMap<>();
+    private static final String SOURCE = "topic.prefix";
+    private static final Map<String, WakingQueue> BY_SOURCE = new ConcurrentHashMap<>();
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
-    private String slot = "";
+    private String source = "";
     private int capacity = 2048;
     private long memory = 8 * 1024 * 1024;
     private long usedMemory;
@@ -44,9 +44,9 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     /// An event and its size in bytes, which is expensive to find.
     private record Waiting(DataChangeEvent event, long size) {}
 
-    /// The queue that was made last for a slot; null if none was.
-    static @Nullable WakingQueue of(String slot) {
-        return BY_SLOT.get(slot);
+    /// The queue that was made last for a source; null if none was.
+    static @Nullable WakingQueue of(String source) {
+        return BY_SOURCE.get(source);
     }
 
     @Override
@@ -56,10 +56,10 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
 
     @Override
     public void configure(Map<String, ?> settings) {
-        slot = Objects.toString(settings.get(SLOT), "");
+        source = Objects.toString(settings.get(SOURCE), "");
         capacity = Integer.parseInt(Objects.toString(settings.get(CAPACITY), Integer.toString(capacity)));
         memory = Long.parseLong(Objects.toString(settings.get(MEMORY), Long.toString(memory)));
-        BY_SLOT.put(slot, this);
+        BY_SOURCE.put(source, this);
     }
 
     @Override
@@ -126,6 +126,6 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
 
     @Override
     public void close() {
-        BY_SLOT.remove(slot, this);
+        BY_SOURCE.remove(source, this);
     }
 }

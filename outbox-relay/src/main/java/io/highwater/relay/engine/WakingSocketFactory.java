@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// polls keep a small distance: the first row after a pause is read at once, and those that follow it closely are
 /// read together.
 ///
-/// Made by the driver; named in its property `socketFactory`, and the slot in `socketFactoryArg`.
+/// Made by the driver; named in its property `socketFactory`, and the source in `socketFactoryArg`.
 public final class WakingSocketFactory extends SocketFactory {
     private static final int DRIVERS_POLL_MS = 1;
 
@@ -36,11 +36,11 @@ public final class WakingSocketFactory extends SocketFactory {
     /// From one wake-up by the log to the next. A row waits no longer than this for the one before it.
     private static final long BETWEEN_WAKE_UPS_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final String slot;
+    private final String source;
 
-    /// @param slot the name of the replication slot that is read through its sockets
-    public WakingSocketFactory(String slot) {
-        this.slot = slot;
+    /// @param source the name of the source that is read through its sockets
+    public WakingSocketFactory(String source) {
+        this.source = source;
     }
 
     @Override
@@ -113,7 +113,7 @@ public final class WakingSocketFactory extends SocketFactory {
             }
 
             private int poll(byte[] target, int offset, int length) throws IOException {
-                var queue = WakingQueue.of(slot);
+                var queue = WakingQueue.of(source);
                 if (queue != null) {
                     queue.readerPauses();
                 }

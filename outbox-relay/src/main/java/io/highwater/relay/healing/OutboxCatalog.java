@@ -2,19 +2,17 @@ package io.highwater.relay.healing;
 
 import io.highwater.relay.continuity.Checkpoint;
 import io.highwater.relay.continuity.Look;
-import io.highwater.relay.source.Prerequisites;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What PostgreSQL's catalog says about the stream of one engine run. It keeps its connection.
+/// What PostgreSQL's catalog says about the stream of one engine run.
 ///
 /// Thread-safety: none. Every call blocks for a few seconds at most, and takes no lock on the table.
-final class OutboxCatalog implements AutoCloseable {
+final class OutboxCatalog {
     /// `xmin` changes with every update of a catalog row. The table's row type stands for its name: unlike its row in
     /// `pg_class`, a grant or a new partition leaves it alone. `pg_depend` has the schemas of a publication.
     private static final String LOOK = """
@@ -34,39 +32,27 @@ final class OutboxCatalog implements AutoCloseable {
         """;
 
     private static final String IDENTITY = """
-        SELECT c.oid::bigint,
-            (SELECT system_identifier FROM pg_control_system()) || '/'
-                || CASE WHEN pg_is_in_recovery() THEN '' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END,
+        SELECT concat_ws('/', system_identifier,
+                CASE WHEN NOT pg_is_in_recovery() THEN left(pg_walfile_name(pg_current_wal_lsn()), 8) END,
+                extract(epoch FROM pg_postmaster_start_time()), oid),
             txid_snapshot_xmax(txid_current_snapshot())
-        FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-        WHERE lower(n.nspname || '.' || c.relname) = lower(?)\
+        FROM pg_control_system(), pg_database WHERE datname = current_database()\
         """;
 
     private final Source source;
     private final Connection connection;
 
-    /// @param connection is closed with this
     OutboxCatalog(Source source, Connection connection) {
         this.source = source;
         this.connection = connection;
     }
 
-    /// The table and the server as they are now.
-    record Identity(long table, String timeline, long nextXid) {
-        Checkpoint under(Look look) {
-            return new Checkpoint(look.publication(), table, timeline, OptionalLong.of(nextXid));
-        }
-    }
-
-    /// Empty if there is no such table.
-    Optional<Identity> identity() throws SQLException {
-        try (var statement = connection.prepareStatement(IDENTITY)) {
-            statement.setString(1, source.table());
-            try (var row = statement.executeQuery()) {
-                return row.next()
-                        ? Optional.of(new Identity(row.getLong(1), row.getString(2), row.getLong(3)))
-                        : Optional.empty();
-            }
+    /// The table and the server as they are now, as [Start#decide] takes them.
+    Checkpoint identity(long table, Look look) throws SQLException {
+        try (var statement = connection.prepareStatement(IDENTITY);
+                var row = statement.executeQuery()) {
+            row.next();
+            return new Checkpoint(look.publication(), table, row.getString(1), OptionalLong.of(row.getLong(2)));
         }
     }
 
@@ -90,20 +76,5 @@ final class OutboxCatalog implements AutoCloseable {
                 "SELECT (SELECT confirmed_flush_lsn - '0/0' FROM pg_replication_slots WHERE slot_name = '%s')"
                         .formatted(source.slot()));
         return lsn.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(lsn));
-    }
-
-    /// @param resumes false if the table will be read
-    Optional<String> firstMissing(boolean resumes) throws SQLException {
-        return new Prerequisites(source, connection).firstMissing(resumes);
-    }
-
-    /// Gives the engine something to read, also if no row comes.
-    void heartbeat() throws SQLException {
-        SourceDatabase.heartbeat(connection);
-    }
-
-    @Override
-    public void close() throws SQLException {
-        connection.close();
     }
 }

@@ -1,98 +1,86 @@
 package io.highwater.relay.healing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.OutboxRow;
-import io.highwater.relay.source.Clients;
-import io.highwater.relay.source.RelaySettings;
-import io.highwater.relay.source.Source;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Tells a heal which rows are in their topics already. Rows come oldest first, and a record has its row's time,
-/// so a topic is read once, from the time of its first row. In doubt a row counts as not sent.
+/// Tells a heal which rows it can leave out. In doubt a row is sent.
+///
+/// A row that its topic has dropped is sent again, and would end up as the last of its key. So the later rows of
+/// that key follow it once more. A row that the topic cannot have dropped was committed after them, and is rightly
+/// the last.
 ///
 /// Thread-safety: none; owned by the engine's thread.
-final class SentRows {
-    private static final Logger LOG = LoggerFactory.getLogger(SentRows.class);
+final class SentRows implements AutoCloseable {
+    private final Records records;
+    private final RecordWindow window;
+    private final int capacity;
+    private final boolean followsHeal;
+    private final Map<String, Instant> wholeAfter = new HashMap<>();
 
-    /// About 7 MB.
-    private static final int MOST_RECORDS = 100_000;
+    /// By the digest of topic and key: the offset of an older row, behind which the later rows must be.
+    private final Map<Long, Long> barriers = new HashMap<>();
 
-    private final Source source;
-    private final RelaySettings settings;
-    private final Set<String> readTopics = new HashSet<>();
-    private final Set<UUID> digests = new HashSet<>();
+    private final Set<String> topicsWithLostBarriers = new HashSet<>();
 
-    SentRows(Source source, RelaySettings settings) {
-        this.source = source;
-        this.settings = settings;
+    /// @param records     is closed with this
+    /// @param capacity    how many records are read ahead, and how many keys are remembered
+    /// @param followsHeal whether an unfinished heal may have left an old row behind newer ones. Otherwise the
+    ///                    order in the topic is that of the commits, and stands
+    SentRows(Records records, int capacity, boolean followsHeal) {
+        this.records = records;
+        this.window = new RecordWindow(capacity);
+        this.capacity = capacity;
+        this.followsHeal = followsHeal;
     }
 
+    /// Is asked once for each row, the oldest first.
+    ///
     /// @throws ForwardingFailedException if the cluster does not answer
     boolean contains(OutboxRow row) {
-        if (readTopics.add(row.topic())) {
-            read(row.topic(), row.created());
-        }
-        return digests.contains(digest(row.topic(), row.id(), row.created().toString()));
-    }
-
-    /// With the time, because a service may write one message twice on purpose.
-    private static UUID digest(String topic, String id, String time) {
-        return UUID.nameUUIDFromBytes(String.join(" ", topic, id, time).getBytes(UTF_8));
-    }
-
-    private void read(String topic, Instant from) {
-        try (var admin = Clients.admin(settings);
-                var consumer = Clients.consumer(settings, "relay-heal-" + source.name())) {
-            var ends = Clients.highWatermarks(admin, topic);
-            var firsts = Clients.offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
-            ends.forEach((partition, end) -> {
-                var first = firsts.getOrDefault(partition, -1L);
-                if (first >= 0) {
-                    Clients.read(consumer, partition, first, end, this::note);
-                }
-            });
-            if (digests.size() >= MOST_RECORDS) {
-                mayRepeat(topic, "there are more than %s records to compare".formatted(MOST_RECORDS));
+        var topic = row.topic();
+        var wholeSince = wholeAfter.computeIfAbsent(topic, _ -> open(topic, row.created()));
+        var key = RecordWindow.digest(topic, row.key());
+        var found = window.take(topic, row.id(), row.created()).orElse(null);
+        if (found == null) {
+            if (!row.created().isAfter(wholeSince) || !window.hasSeenAllOf(topic)) {
+                raiseBarrier(topic, key, Long.MAX_VALUE);
             }
-        } catch (ExecutionException | KafkaException failed) {
-            switch (failed instanceof ExecutionException ? failed.getCause() : failed) {
-                case UnknownTopicOrPartitionException _ -> {}
-                case AuthorizationException _ -> mayRepeat(topic, "the relay may not read the topic");
-                case null, default -> throw new ForwardingFailedException(Clients.complaint(settings, failed), failed);
-            }
-        } catch (InterruptedException stopped) {
-            throw new InterruptException(stopped);
+            return false;
+        }
+        if (found.offset() < barriers.getOrDefault(key, 0L) || topicsWithLostBarriers.contains(topic)) {
+            records.mayRepeat(topic, "older rows of their keys had to be sent, and must not be the last");
+            raiseBarrier(topic, key, Long.MAX_VALUE);
+            return false;
+        }
+        if (followsHeal && found.isLate()) {
+            raiseBarrier(topic, key, found.offset());
+        }
+        return true;
+    }
+
+    private Instant open(String name, Instant from) {
+        var topic = records.open(name, from);
+        topic.partitions().forEach(partition -> window.add(name, partition));
+        return topic.wholeAfter();
+    }
+
+    private void raiseBarrier(String topic, long key, long offset) {
+        if (window.isExhausted()) {
+            return;
+        }
+        if (barriers.size() < capacity || barriers.containsKey(key)) {
+            barriers.put(key, offset);
+        } else {
+            topicsWithLostBarriers.add(topic);
         }
     }
 
-    private boolean note(ConsumerRecord<byte[], byte[]> record) {
-        digests.add(digest(record.topic(), header(record, "ce_id"), header(record, "ce_time")));
-        return digests.size() < MOST_RECORDS;
-    }
-
-    private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
-        var header = record.headers().lastHeader(name);
-        return header == null || header.value() == null ? "" : new String(header.value(), UTF_8);
-    }
-
-    private void mayRepeat(String topic, String why) {
-        LOG.atWarn()
-                .addKeyValue("source", source.name())
-                .addKeyValue("topic", topic)
-                .log("{}: the heal may send rows a second time to {}: {}", source.name(), topic, why);
+    @Override
+    public void close() {
+        records.close();
     }
 }

@@ -3,8 +3,14 @@ package io.highwater.relay.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.continuity.Position;
+import io.highwater.relay.lease.Claim;
+import io.highwater.relay.lease.Owner;
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.Source;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +31,45 @@ import org.apache.kafka.connect.json.JsonConverter;
 public final class AgreedPosition {
     private static final ByteBuffer CLUSTER = ByteBuffer.wrap("cluster".getBytes(UTF_8));
 
-    private AgreedPosition() {}
+    /// Valid JSON, as relays that do not know this key parse it.
+    private static final ByteBuffer OWNER = ByteBuffer.wrap("\"owner\"".getBytes(UTF_8));
+
+    private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(10);
+
+    private final PositionFile file;
+    private final Owner owner;
+    private final Duration silence;
+
+    /// @param heartbeatInterval how often an idle relay stores its position
+    public AgreedPosition(PositionFile file, Owner owner, Duration heartbeatInterval) {
+        this.file = file;
+        this.owner = owner;
+        this.silence = SHORTEST_SILENCE.plus(heartbeatInterval);
+    }
+
+    /// Whether this relay has not had the source's name yet, or has lost it.
+    public boolean isNewcomer() {
+        return previousOwner().isEmpty();
+    }
+
+    private Optional<Owner> previousOwner() {
+        return file.read()
+                .map(entries -> entries.get(OWNER))
+                .map(text -> Owner.parse(UTF_8.decode(text).toString()));
+    }
+
+    /// No claim stands against an operator's [#forget].
+    ///
+    /// @throws ObstacleException if the source's name belongs to another owner
+    public void checkAgainst(Optional<Claim> claim) throws ObstacleException {
+        var isForgotten = file.read().filter(Map::isEmpty).isPresent();
+        var objection = claim.flatMap(
+                last -> last.objectionTo(owner, previousOwner(), Instant.now().minus(silence)));
+        if (objection.isPresent() && !isForgotten) {
+            remove(file, OWNER);
+            throw new ObstacleException(Link.CONFLICT, objection.get());
+        }
+    }
 
     /// The position that the cluster holds, and how it is changed.
     public interface InCluster {
@@ -38,7 +82,7 @@ public final class AgreedPosition {
     /// Makes both say the same, the cluster first: a crash in between leaves the file right.
     ///
     /// @param key under which the engine looks for its position in the file
-    public static void settle(PositionFile file, ByteBuffer key, String clusterId, InCluster cluster)
+    public void settle(ByteBuffer key, String clusterId, InCluster cluster)
             throws ExecutionException, InterruptedException {
         var here = ByteBuffer.wrap(clusterId.getBytes(UTF_8));
         var entries = file.read();
@@ -49,15 +93,20 @@ public final class AgreedPosition {
             position = Optional.ofNullable(entries.get().get(key));
             cluster.write(position);
         }
-        var agreed = new HashMap<>(Map.of(CLUSTER, here));
+        var agreed = new HashMap<>(
+                Map.of(CLUSTER, here, OWNER, ByteBuffer.wrap(owner.text().getBytes(UTF_8))));
         position.ifPresent(known -> agreed.put(key, known));
         file.write(agreed);
     }
 
     /// From now on only the file is kept up to date.
     public static void leaveCluster(PositionFile file) {
-        file.read().filter(entries -> entries.containsKey(CLUSTER)).ifPresent(entries -> {
-            entries.remove(CLUSTER);
+        remove(file, CLUSTER);
+    }
+
+    private static void remove(PositionFile file, ByteBuffer key) {
+        file.read().filter(entries -> entries.containsKey(key)).ifPresent(entries -> {
+            entries.remove(key);
             file.write(entries);
         });
     }

@@ -2,11 +2,14 @@ package io.highwater.relay.position;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.relay.lease.Claim;
+import io.highwater.relay.lease.Owner;
 import io.highwater.relay.source.Clients;
 import io.highwater.relay.source.KeptTopics;
 import io.highwater.relay.source.Source;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -32,8 +36,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 /// Where the positions of all sources are in a cluster that has transactions: a compacted topic, written to in the
 /// transactions of the rows. Keys and values are the engine's own JSON, as in its {@link PositionFile}.
 ///
-/// A position is good only for the database it was taken in, which its header names: a new database begins with small
-/// positions again, and would be passed over up to the old one.
+/// A header names the [Owner] of a position, so the newest one of a source is the [Claim] to its name.
 ///
 /// A position goes to a partition on the broker of its rows, so it costs no request of its own. Its number says which
 /// one is the newest. A relay that knows no numbers writes to the first partition: such a position is the newest, and
@@ -48,7 +51,8 @@ public final class PositionTopic {
     /// A start reads all of them, and fails while one has no leader.
     private static final int MOST_PARTITIONS = 6;
     private static final byte[] NONE = {};
-    private static final String DATABASE = "hw_database";
+    private static final String SERVER = "hw_database";
+    private static final String OWNER = "hw_owner";
     private static final String SEQUENCE = "hw_sequence";
 
     /// Without compaction, the position of a quiet source would be deleted one day.
@@ -65,16 +69,15 @@ public final class PositionTopic {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     private final Source source;
-    private final byte[] database;
+    private final Owner owner;
     private final Map<String, Object> client;
     private final JsonConverter json = new JsonConverter();
     /// The number of the last position.
     private long sequence;
 
-    /// @param database what tells the source's database server from every other
-    public PositionTopic(Source source, String database, Map<String, Object> client) {
+    public PositionTopic(Source source, Owner owner, Map<String, Object> client) {
         this.source = source;
-        this.database = database.getBytes(UTF_8);
+        this.owner = owner;
         this.client = client;
         json.configure(Map.of("schemas.enable", "false"), false);
     }
@@ -86,7 +89,8 @@ public final class PositionTopic {
 
     private ProducerRecord<byte[], byte[]> record(int partition, byte[] key, byte[] position) {
         var record = new ProducerRecord<>(NAME, partition, key, position);
-        record.headers().add(DATABASE, database);
+        record.headers().add(SERVER, owner.server().getBytes(UTF_8));
+        record.headers().add(OWNER, owner.text().getBytes(UTF_8));
         sequence++;
         record.headers().add(SEQUENCE, Long.toString(sequence).getBytes(UTF_8));
         return record;
@@ -101,10 +105,14 @@ public final class PositionTopic {
         return json.fromConnectData(NAME, null, List.of(source.slot(), partition));
     }
 
+    public boolean exists(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listTopics().names().get().contains(NAME);
+    }
+
     /// Managed clusters refuse settings of a topic that they reserve for themselves, or values that are too small for
     /// them. Then the topic does without.
     public void create(Admin admin) throws ExecutionException, InterruptedException {
-        if (admin.listTopics().names().get().contains(NAME)) {
+        if (exists(admin)) {
             return;
         }
         var brokers = admin.describeCluster().nodes().get().size();
@@ -118,19 +126,37 @@ public final class PositionTopic {
         }
     }
 
-    /// Reads the topic. Only then may positions be written, as their numbers go on from those that are there.
+    /// What the topic holds for the source.
     ///
-    /// @param producer its transactions are initialized, so an earlier writer for this source is fenced
-    public AgreedPosition.InCluster in(Admin admin, Producer<byte[], byte[]> producer)
-            throws ExecutionException, InterruptedException {
-        var stored = lastCommitted(admin);
-        sequence = stored.stream()
-                .flatMapToLong(record -> sequenceOf(record).stream())
-                .max()
-                .orElse(0);
-        var newest = stored.stream()
+    /// @param position   may be another owner's
+    /// @param sequence   the highest number of a position
+    /// @param isNumbered false if the newest position has no number
+    public record Stored(Optional<Claim> claim, Optional<ByteBuffer> position, long sequence, boolean isNumbered) {}
+
+    /// @param isolation a committed reading waits for open transactions
+    public Stored read(Admin admin, IsolationLevel isolation) throws ExecutionException, InterruptedException {
+        var records = lastRecords(admin, isolation);
+        var newest = records.stream()
                 .max(Comparator.comparingLong(record -> sequenceOf(record).orElse(Long.MAX_VALUE)));
-        var found = newest.flatMap(this::positionIn);
+        return new Stored(
+                newest.map(record -> new Claim(ownerOf(record), Instant.ofEpochMilli(record.timestamp()))),
+                newest.filter(record -> Arrays.equals(record.key(), key()))
+                        .map(ConsumerRecord::value)
+                        .filter(value -> value.length > 0)
+                        .map(ByteBuffer::wrap),
+                records.stream()
+                        .flatMapToLong(record -> sequenceOf(record).stream())
+                        .max()
+                        .orElse(0),
+                newest.stream().allMatch(record -> sequenceOf(record).isPresent()));
+    }
+
+    /// Takes over the claim. Only then may positions be written, as their numbers go on from those that are there.
+    ///
+    /// @param stored committed, and read after `producer` has fenced the earlier writer for this source
+    public AgreedPosition.InCluster continueFrom(Stored stored, Producer<byte[], byte[]> producer) {
+        sequence = stored.sequence();
+        var found = stored.position();
         var cluster = new AgreedPosition.InCluster() {
             @Override
             public Optional<ByteBuffer> read() {
@@ -145,37 +171,43 @@ public final class PositionTopic {
                 producer.commitTransaction();
             }
         };
-        if (newest.isPresent() && sequenceOf(newest.get()).isEmpty()) {
+        if (!stored.isNumbered()
+                || stored.claim().filter(claim -> !claim.owner().equals(owner)).isPresent()) {
             cluster.write(found);
         }
         return cluster;
     }
 
     private static OptionalLong sequenceOf(ConsumerRecord<byte[], byte[]> record) {
-        var header = record.headers().lastHeader(SEQUENCE);
-        return header == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(Long.parseLong(new String(header.value(), UTF_8)));
+        return header(record, SEQUENCE).stream().mapToLong(Long::parseLong).findAny();
     }
 
-    /// Empty if there is none, or only another database's.
-    private Optional<ByteBuffer> positionIn(ConsumerRecord<byte[], byte[]> record) {
-        var origin = record.headers().lastHeader(DATABASE);
-        return origin != null && Arrays.equals(origin.value(), database)
-                ? Optional.ofNullable(record.value())
-                        .filter(value -> value.length > 0)
-                        .map(ByteBuffer::wrap)
-                : Optional.empty();
+    /// A position without an owner names only its server.
+    private Owner ownerOf(ConsumerRecord<byte[], byte[]> record) {
+        return header(record, OWNER)
+                .map(Owner::parse)
+                .orElseGet(() ->
+                        new Owner(header(record, SERVER).orElse(""), owner.started(), owner.slot(), owner.database()));
+    }
+
+    private static Optional<String> header(ConsumerRecord<byte[], byte[]> record, String name) {
+        return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> new String(header.value(), UTF_8));
+    }
+
+    /// Whether it claims this source's name, for whichever slot.
+    private boolean claimsName(ConsumerRecord<byte[], byte[]> record) {
+        return record.headers().lastHeader(OWNER) != null
+                && new String(record.key(), UTF_8).endsWith(":\"" + source.name() + "\"}]");
     }
 
     /// This source's last record in each partition that has one.
-    private Collection<ConsumerRecord<byte[], byte[]>> lastCommitted(Admin admin)
+    private Collection<ConsumerRecord<byte[], byte[]>> lastRecords(Admin admin, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
         var ends = ends(admin);
         var settings = new HashMap<>(client);
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "relay-positions-" + source.name());
         // Closing waits for the fetches at partitions that were read to their end.
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
@@ -190,7 +222,7 @@ public final class PositionTopic {
                     throw new TimeoutException("%s cannot be read to its end".formatted(NAME));
                 }
                 for (var record : consumer.poll(Duration.ofMillis(100))) {
-                    if (Arrays.equals(record.key(), key)) {
+                    if (Arrays.equals(record.key(), key) || claimsName(record)) {
                         found.put(record.partition(), record);
                     }
                 }

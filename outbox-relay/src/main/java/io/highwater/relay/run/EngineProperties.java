@@ -1,5 +1,7 @@
 package io.highwater.relay.run;
 
+import io.highwater.relay.engine.EncodingConnectionFactory;
+import io.highwater.relay.engine.GivenSnapshotQuery;
 import io.highwater.relay.engine.OutboxConnector;
 import io.highwater.relay.engine.WakingQueue;
 import io.highwater.relay.engine.WakingSocketFactory;
@@ -7,7 +9,9 @@ import io.highwater.relay.position.DurableOffsets;
 import io.highwater.relay.position.PositionFile;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
+import io.highwater.relay.source.Table;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /// The Debezium settings of one source. What is not said here is Debezium's default.
 final class EngineProperties {
@@ -16,11 +20,11 @@ final class EngineProperties {
     private EngineProperties() {}
 
     /// @param snapshotQuery selects the rows of a snapshot, should the engine take one
-    static Properties of(Source source, RelaySettings settings, String snapshotQuery) {
+    static Properties of(Source source, RelaySettings settings, Table table, String snapshotQuery) {
         var properties = new Properties();
         connector(properties, source);
-        reading(properties, source);
-        snapshot(properties, source, snapshotQuery);
+        reading(properties, source, table);
+        snapshot(properties, snapshotQuery);
         memory(properties, settings);
         position(properties, source, settings);
         return properties;
@@ -33,6 +37,7 @@ final class EngineProperties {
         properties.setProperty("database.hostname", source.host());
         properties.setProperty("database.port", Integer.toString(source.port()));
         properties.setProperty("database.dbname", source.database());
+        properties.setProperty("database.connection.factory.class", EncodingConnectionFactory.class.getName());
         properties.setProperty("database.user", source.user());
         properties.setProperty("database.password", source.password());
         source.driverProperties().forEach((name, value) -> properties.setProperty("driver." + name, value));
@@ -46,14 +51,14 @@ final class EngineProperties {
         properties.setProperty("record.processing.threads", "1");
     }
 
-    private static void reading(Properties properties, Source source) {
+    private static void reading(Properties properties, Source source, Table table) {
         properties.setProperty("plugin.name", "pgoutput");
         properties.setProperty("slot.name", source.slot());
         // From PostgreSQL 17 on, a standby server can keep a copy of the slot. On older ones this changes nothing.
         properties.setProperty("slot.failover", "true");
         properties.setProperty("publication.name", source.publication());
         properties.setProperty("publication.autocreate.mode", "disabled");
-        properties.setProperty("table.include.list", source.table());
+        properties.setProperty("table.include.list", patternOf(table));
         // Logical messages are heartbeats here, and nothing else.
         properties.setProperty("message.prefix.exclude.list", ".*");
         properties.setProperty("tombstones.on.delete", "false");
@@ -63,17 +68,26 @@ final class EngineProperties {
         // How soon a reader that found the queue full looks again.
         properties.setProperty("poll.interval.ms", "10");
         properties.setProperty("driver.socketFactory", WakingSocketFactory.class.getName());
-        properties.setProperty("driver.socketFactoryArg", source.slot());
+        properties.setProperty("driver.socketFactoryArg", source.name());
         // Also how soon a connector notices that its database wants to stop, and the database waits for that.
         properties.setProperty("status.update.interval.ms", "2000");
     }
 
-    private static void snapshot(Properties properties, Source source, String query) {
+    /// Debezium splits the setting at commas, and ignores the case unless the pattern forbids it.
+    private static String patternOf(Table table) {
+        return (table.schema() + "." + table.name())
+                .codePoints()
+                .mapToObj("\\x{%x}"::formatted)
+                .collect(Collectors.joining("", "(?-i)", ""));
+    }
+
+    private static void snapshot(Properties properties, String query) {
         // Without a position, and with one whose slot is gone. GapGuard drops the slot to get a snapshot.
         properties.setProperty("snapshot.mode", "when_needed");
         properties.setProperty("snapshot.locking.mode", "none");
-        properties.setProperty("snapshot.select.statement.overrides", source.table());
-        properties.setProperty("snapshot.select.statement.overrides." + source.table(), query);
+        properties.setProperty("snapshot.query.mode", "custom");
+        properties.setProperty("snapshot.query.mode.custom.name", GivenSnapshotQuery.NAME);
+        properties.setProperty(GivenSnapshotQuery.QUERY, query);
     }
 
     private static void memory(Properties properties, RelaySettings settings) {

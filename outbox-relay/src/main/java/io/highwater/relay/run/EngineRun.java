@@ -10,6 +10,7 @@ import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.healing.GapGuard;
 import io.highwater.relay.healing.HealingListener;
+import io.highwater.relay.lease.Lease;
 import io.highwater.relay.position.AgreedPosition;
 import io.highwater.relay.position.PositionFile;
 import io.highwater.relay.source.Delivery;
@@ -57,13 +58,13 @@ public final class EngineRun {
     /// @param lastFailure why the run before this one has ended
     /// @param onPolling   runs when the engine has connected
     public static <L extends ForwardingListener & HealingListener> EngineRun open(
-            Source source, RelaySettings settings, L listener, String lastFailure, Runnable onPolling)
+            Source source, RelaySettings settings, Lease lease, L listener, String lastFailure, Runnable onPolling)
             throws SQLException, ObstacleException {
-        var outlet = Outlet.open(source, settings, listener);
+        var outlet = Outlet.open(source, settings, lease.owner(), listener);
         try {
             var stored = AgreedPosition.of(source, PositionFile.of(source, settings));
             var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();
-            var guard = GapGuard.open(source, settings, listener, stored, canDrain);
+            var guard = GapGuard.open(source, settings, lease, listener, stored, canDrain);
             return new EngineRun(source, settings, outlet, guard, onPolling);
         } catch (SQLException | ObstacleException | RuntimeException failed) {
             outlet.close();
@@ -77,7 +78,7 @@ public final class EngineRun {
         this.guard = guard;
         this.forwarder = outlet.forwarder().apply(guard.mapper());
         this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
-                .using(EngineProperties.of(source, settings, guard.snapshotQuery()))
+                .using(EngineProperties.of(source, settings, guard.table(), guard.snapshotQuery()))
                 .using(EngineRun.class.getClassLoader())
                 .using(new DebeziumEngine.ConnectorCallback() {
                     @Override

@@ -8,6 +8,7 @@ import io.highwater.relay.forwarding.Positions;
 import io.highwater.relay.forwarding.QuarantineRecords;
 import io.highwater.relay.forwarding.RowMapper;
 import io.highwater.relay.forwarding.TransactionForwarder;
+import io.highwater.relay.lease.Owner;
 import io.highwater.relay.position.AgreedPosition;
 import io.highwater.relay.position.Placement;
 import io.highwater.relay.position.PositionFile;
@@ -15,11 +16,10 @@ import io.highwater.relay.position.PositionTopic;
 import io.highwater.relay.source.Clients;
 import io.highwater.relay.source.Delivery;
 import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
-import io.highwater.relay.source.SourceDatabase;
 import java.nio.ByteBuffer;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +30,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -59,15 +60,18 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
     ///
     /// @throws KafkaException        if the cluster does not answer
     /// @throws IllegalStateException if it cannot do what the settings want
-    static Outlet open(Source source, RelaySettings settings, ForwardingListener listener) throws SQLException {
+    /// @throws ObstacleException     if the source's name belongs to another owner
+    static Outlet open(Source source, RelaySettings settings, Owner owner, ForwardingListener listener)
+            throws ObstacleException {
         var client = Clients.settings(settings);
         var file = PositionFile.of(source, settings);
         var patience = new Patience(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
         var topics = new BrokerTopics(settings);
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
         if (settings.delivery() != Delivery.AT_LEAST_ONCE) {
-            var positions = new PositionTopic(source, new SourceDatabase(source).serverId(), client);
-            var transactions = transactions(source, settings, client, positions, file);
+            var positions = new PositionTopic(source, owner, client);
+            var transactions = transactions(
+                    source, settings, client, positions, new AgreedPosition(file, owner, settings.heartbeatInterval()));
             if (transactions.isPresent()) {
                 var producer = transactions.get();
                 return new Outlet(
@@ -103,13 +107,19 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
             RelaySettings settings,
             Map<String, Object> client,
             PositionTopic positions,
-            PositionFile file) {
+            AgreedPosition agreed)
+            throws ObstacleException {
         try (var admin = Clients.admin(settings)) {
+            // Before the fence, which would end the run of the name's owner.
+            if (agreed.isNewcomer() && positions.exists(admin)) {
+                agreed.checkAgainst(
+                        positions.read(admin, IsolationLevel.READ_UNCOMMITTED).claim());
+            }
             // Only a cluster with transactions can do this; a producer would not say so plainly.
             admin.fenceProducers(List.of(transactionalId(source))).all().get();
             positions.create(admin);
             var producer = transactional(source, client);
-            settle(file, positions, admin, producer);
+            settle(agreed, positions, admin, producer);
             return Optional.of(producer);
         } catch (ExecutionException | KafkaException failed) {
             var reason = permanentReason(failed instanceof ExecutionException ? failed.getCause() : failed)
@@ -155,13 +165,15 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
     }
 
     private static void settle(
-            PositionFile file, PositionTopic positions, Admin admin, KafkaProducer<byte[], byte[]> producer)
-            throws ExecutionException, InterruptedException {
+            AgreedPosition agreed, PositionTopic positions, Admin admin, KafkaProducer<byte[], byte[]> producer)
+            throws ObstacleException, ExecutionException, InterruptedException {
         var settled = false;
         try {
             producer.initTransactions();
             var clusterId = admin.describeCluster().clusterId().get();
-            AgreedPosition.settle(file, ByteBuffer.wrap(positions.key()), clusterId, positions.in(admin, producer));
+            var stored = positions.read(admin, IsolationLevel.READ_COMMITTED);
+            agreed.checkAgainst(stored.claim());
+            agreed.settle(ByteBuffer.wrap(positions.key()), clusterId, positions.continueFrom(stored, producer));
             settled = true;
         } finally {
             if (!settled) {

@@ -15,5 +15,7 @@ public enum Link {
     /// A row's topic does not exist.
     TOPIC,
     /// The cluster is down, or refuses the relay.
-    BROKER
+    BROKER,
+    /// The source's name or its slot belongs to another database.
+    CONFLICT
 }

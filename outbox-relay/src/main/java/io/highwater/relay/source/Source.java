@@ -1,5 +1,8 @@
 package io.highwater.relay.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -11,8 +14,8 @@ import org.postgresql.Driver;
 ///
 /// @param name  how the relay calls it: in its endpoint, metrics, logs and in the name of its position file
 /// @param driverProperties further properties of the JDBC driver, such as `sslmode`
-/// @param slot  the replication slot; it is also the lease: a second relay on the same slot waits
-/// @param table schema and name; a partitioned table's root
+/// @param slot  the replication slot; a second relay for the same slot waits
+/// @param table see [Table#find]; a partitioned table's root
 public record Source(
         String name,
         String host,
@@ -24,14 +27,15 @@ public record Source(
         String slot,
         String publication,
         String table) {
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,40}");
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
     private static final Pattern SLOT = Pattern.compile("[a-z0-9_]{1,63}");
 
     public Source {
         driverProperties = Map.copyOf(driverProperties);
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "highwater.relay.sources: a name is made of a-z, 0-9, _ and -, but there is '%s'".formatted(name));
+                    "highwater.relay.sources: a name is made of a-z, 0-9, _ and - (63 at most), but there is '%s'"
+                            .formatted(name));
         }
         if (!SLOT.matcher(slot).matches()) {
             throw new IllegalArgumentException(
@@ -70,7 +74,7 @@ public record Source(
 
     /// The JDBC URL of the database, without parameters.
     public String jdbcUrl() {
-        return "jdbc:postgresql://%s:%s/%s".formatted(host, port, database);
+        return "jdbc:postgresql://%s:%s/%s".formatted(host, port, URLEncoder.encode(database, UTF_8));
     }
 
     /// Without the password, which has no business in a log.

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
 
-/// The questions that the relay has for a source besides its rows. Every call opens a connection of its own and
-/// blocks for a few seconds at most.
+/// The questions that the relay has for a source besides its rows. A call that is given no connection opens one.
+/// Each blocks for a few seconds at most.
 public final class SourceDatabase {
     /// The connection of our own last engine may need a moment to end.
     private static final int CHECKS_OF_ACTIVE_SLOT = 10;
@@ -52,6 +52,17 @@ public final class SourceDatabase {
     /// Checks whether an engine could work here.
     public Finding probe() {
         try (var connection = connect()) {
+            var foreign = text(
+                    connection,
+                    ("SELECT (SELECT coalesce('database ' || database, 'a standby server') FROM pg_replication_slots"
+                                    + " WHERE slot_name = '%s' AND database IS DISTINCT FROM current_database())")
+                            .formatted(source.slot()));
+            if (!foreign.isEmpty()) {
+                return Finding.notYet(
+                        Link.CONFLICT,
+                        "slot %s belongs to %s; give the source another name and slot, or drop the slot if nothing reads it any more"
+                                .formatted(source.slot(), foreign));
+            }
             var slot = slot(connection);
             for (var check = 1; slot == Slot.ACTIVE && check < CHECKS_OF_ACTIVE_SLOT; check++) {
                 text(connection, "SELECT pg_sleep(0.1)");
@@ -61,9 +72,11 @@ public final class SourceDatabase {
                 return Finding.notYet(Link.STANDBY, "another relay reads from slot %s".formatted(source.slot()));
             }
             // A lost slot is dropped next, which needs the same privilege and reports its own failure.
-            var missing = new Prerequisites(source, connection)
+            var prerequisites = new Prerequisites(source, connection);
+            var role = prerequisites.quoted(source.user());
+            var missing = prerequisites
                     .firstMissing(slot == Slot.PRESENT)
-                    .or(slot == Slot.LOST ? Optional::empty : this::replicationRefusal);
+                    .or(slot == Slot.LOST ? Optional::empty : () -> replicationRefusal(role));
             return missing.isPresent()
                     ? Finding.notYet(Link.OUTBOX, missing.get())
                     : new Finding(Optional.empty(), slot);
@@ -73,14 +86,13 @@ public final class SourceDatabase {
     }
 
     /// Tried for real, because managed servers give this privilege by roles of their own.
-    private Optional<String> replicationRefusal() {
+    private Optional<String> replicationRefusal(String role) {
         try (var _ = connectForReplication()) {
             return Optional.empty();
         } catch (SQLException failed) {
             return Optional.of(
                     INSUFFICIENT_PRIVILEGE.equals(failed.getSQLState())
-                            ? "role %s may not replicate; run ALTER ROLE %s REPLICATION"
-                                    .formatted(source.user(), source.user())
+                            ? "role %s may not replicate; run ALTER ROLE %s REPLICATION".formatted(role, role)
                             : "PostgreSQL refuses a replication connection: " + firstLine(failed));
         }
     }
@@ -109,13 +121,6 @@ public final class SourceDatabase {
         };
     }
 
-    /// Tells this server's data from every other's.
-    public String serverId() throws SQLException {
-        try (var connection = connect()) {
-            return text(connection, "SELECT system_identifier FROM pg_control_system()");
-        }
-    }
-
     /// Has standby servers keep a copy of a slot that was made without one. PostgreSQL can do this from version 17
     /// on; an older one, and a slot that is as wanted, are left alone. No process may read from the slot.
     public void keepSlotOnStandbys() throws SQLException {
@@ -129,15 +134,13 @@ public final class SourceDatabase {
         }
         try (var connection = connectForReplication();
                 var statement = connection.createStatement()) {
-            statement.execute("ALTER_REPLICATION_SLOT %s (FAILOVER true)".formatted(source.slot()));
+            statement.execute("ALTER_REPLICATION_SLOT \"%s\" (FAILOVER true)".formatted(source.slot()));
         }
     }
 
     /// Drops the slot; PostgreSQL refuses if a process reads from it.
-    public void dropSlot() throws SQLException {
-        try (var connection = connect()) {
-            text(connection, "SELECT pg_drop_replication_slot('%s')".formatted(source.slot()));
-        }
+    public void dropSlot(Connection connection) throws SQLException {
+        text(connection, "SELECT pg_drop_replication_slot('%s')".formatted(source.slot()));
     }
 
     /// Writes a message to the log. The engine confirms the position behind it, also where the outbox has no new row.

@@ -1,17 +1,21 @@
 package io.highwater.relay.supervision;
 
+import io.highwater.relay.lease.Lease;
 import io.highwater.relay.source.Clients;
 import io.highwater.relay.source.Link;
 import io.highwater.relay.source.Obstacle;
+import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds out whether an engine could work for a source, and prepares its slot.
+/// Finds out whether an engine could work for a source, and then takes its lease and prepares its slot.
 ///
 /// Thread-safety: none; owned by the source's loop.
 final class Readiness {
@@ -20,6 +24,7 @@ final class Readiness {
     private final Source source;
     private final RelaySettings settings;
     private final SourceDatabase database;
+    private @Nullable Lease lease;
 
     Readiness(Source source, RelaySettings settings) {
         this.source = source;
@@ -32,7 +37,33 @@ final class Readiness {
         var finding = database.probe();
         return finding.missing()
                 .or(() -> Clients.problem(settings).map(problem -> new Obstacle(Link.BROKER, problem)))
+                .or(this::takeLease)
                 .or(() -> prepare(finding.slot()));
+    }
+
+    private Optional<Obstacle> takeLease() {
+        try {
+            if (lease == null || !lease.renew()) {
+                lease = Lease.acquire(source);
+            }
+            return Optional.empty();
+        } catch (ObstacleException taken) {
+            return Optional.of(taken.obstacle());
+        } catch (SQLException failed) {
+            return Optional.of(new Obstacle(Link.DATABASE, database.explain(failed)));
+        }
+    }
+
+    /// After a [#prepare()] without an obstacle.
+    Lease lease() {
+        return Objects.requireNonNull(lease, "not prepared");
+    }
+
+    void releaseLease() {
+        if (lease != null) {
+            lease.close();
+            lease = null;
+        }
     }
 
     private Optional<Obstacle> prepare(SourceDatabase.Slot slot) {
@@ -44,7 +75,7 @@ final class Readiness {
 
     private Optional<Obstacle> dropLostSlot() {
         try {
-            database.dropSlot();
+            database.dropSlot(lease().session());
             return Optional.empty();
         } catch (SQLException failed) {
             return Optional.of(new Obstacle(

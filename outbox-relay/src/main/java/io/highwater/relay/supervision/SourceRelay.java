@@ -93,6 +93,7 @@ public final class SourceRelay {
         }
         if (!loop.isShutdown()) {
             loop.execute(walWatch::close);
+            loop.execute(readiness::releaseLease);
         }
         loop.shutdown();
     }
@@ -112,6 +113,9 @@ public final class SourceRelay {
     private void take(Event event) {
         try {
             var effects = supervisor.on(event, clock.millis());
+            if (!supervisor.wantsLease()) {
+                readiness.releaseLease();
+            }
             report.enters(supervisor.state(), supervisor.restarts());
             effects.forEach(this::perform);
         } catch (RuntimeException | LinkageError fault) {
@@ -135,7 +139,7 @@ public final class SourceRelay {
     }
 
     private void waitFor(Obstacle obstacle) {
-        if (obstacle.link() == Link.ENGINE) {
+        if (obstacle.link() == Link.ENGINE || obstacle.link() == Link.CONFLICT) {
             report.retries(obstacle.what());
         }
         report.heldUpBy(obstacle);
@@ -160,11 +164,21 @@ public final class SourceRelay {
         final EngineRun started;
         try {
             started = EngineRun.open(
-                    source, settings, progress, report.lastObstacle().what(), () -> tell(new Event.Polling(engine)));
-        } catch (SQLException | ObstacleException | RuntimeException failed) {
+                    source,
+                    settings,
+                    readiness.lease(),
+                    progress,
+                    report.lastObstacle().what(),
+                    () -> tell(new Event.Polling(engine)));
+        } catch (ObstacleException refused) {
+            report.retries(refused.obstacle().what());
+            report.heldUpBy(refused.obstacle());
+            take(new Event.Refused(refused.obstacle().what()));
+            return;
+        } catch (SQLException | RuntimeException failed) {
             var obstacle = switch (failed) {
                 case SQLException refusal -> new Obstacle(Link.DATABASE, SourceDatabase.firstLine(refusal));
-                case ObstacleException missing -> missing.obstacle();
+
                 case KafkaException _ -> new Obstacle(Link.BROKER, String.valueOf(failed.getMessage()));
                 default -> new Obstacle(Link.ENGINE, failed.toString());
             };

@@ -149,6 +149,7 @@ final class SourceReport {
 
     void engineConnects(Delivery promised) {
         delivery = promised;
+        lastMissing = null;
         lastObstacle = CONNECTING;
         inDatabase = null;
     }
@@ -186,10 +187,7 @@ final class SourceReport {
                 }
                 lastMissing = what;
             }
-            case State.Starting _ -> {
-                lastMissing = null;
-                LOG.debug("{}: engine starting", source.name());
-            }
+            case State.Starting _ -> LOG.debug("{}: engine starting", source.name());
             case State.Streaming _ -> {
                 inDatabase = null;
                 log("streaming");

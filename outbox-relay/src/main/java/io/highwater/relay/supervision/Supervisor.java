@@ -36,6 +36,12 @@ final class Supervisor {
     /// An engine that streamed for this long starts again with the shortest backoff.
     static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
+    /// The backoff is then longer than a standby's probe takes.
+    private static final int FAILURES_BEFORE_HANDOVER = 4;
+
+    /// Each attempt reads the positions in the cluster.
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(5);
+
     private State state = new State.Halted();
     private int lastNumber;
     private int failuresInARow;
@@ -51,6 +57,15 @@ final class Supervisor {
         return restarts;
     }
 
+    /// The lease is kept from one engine to the next, but not where a standby might do better.
+    boolean wantsLease() {
+        return switch (state) {
+            case State.Halted _, State.Missing _ -> false;
+            case State.BackingOff _ -> failuresInARow < FAILURES_BEFORE_HANDOVER;
+            case State.Probing _, State.Starting _, State.Streaming _, State.Halting _ -> true;
+        };
+    }
+
     /// Takes one event and returns what the shell must do, in this order.
     List<Effect> on(Event event, long nowMs) {
         return switch (event) {
@@ -58,7 +73,9 @@ final class Supervisor {
             case Event.Resnapshot() -> resnapshot();
             case Event.Forgotten() -> onForgotten();
             case Event.Ready() -> state instanceof State.Probing && !resnapshotRequested ? start(nowMs) : List.of();
-            case Event.Missing(String what) -> onMissing(what);
+            case Event.Missing(String what) ->
+                state instanceof State.Probing ? waitFor(what, PROBE_INTERVAL) : List.of();
+            case Event.Refused(String why) -> state instanceof State.Starting ? waitFor(why, AFTER_REFUSAL) : List.of();
             case Event.Polling(int engine) -> onPolling(engine, nowMs);
             case Event.Ended(int engine, String error) -> onEnded(engine, error, nowMs);
             case Event.TimeIsUp(int timer) -> onTimeIsUp(timer);
@@ -105,13 +122,10 @@ final class Supervisor {
         return List.of(new Effect.StartEngine(lastNumber));
     }
 
-    private List<Effect> onMissing(String what) {
-        if (!(state instanceof State.Probing)) {
-            return List.of();
-        }
+    private List<Effect> waitFor(String what, Duration delay) {
         lastNumber++;
         state = new State.Missing(lastNumber, what);
-        return List.of(new Effect.Schedule(lastNumber, PROBE_INTERVAL));
+        return List.of(new Effect.Schedule(lastNumber, delay));
     }
 
     private List<Effect> onPolling(int engine, long nowMs) {
@@ -252,6 +266,9 @@ final class Supervisor {
 
         /// It is not, or the position cannot be removed; `what` says what is missing.
         record Missing(String what) implements Event {}
+
+        /// The immediate answer to {@link Effect.StartEngine} if no engine may run. It leads to Missing.
+        record Refused(String why) implements Event {}
 
         /// The engine has begun to poll.
         record Polling(int engine) implements Event {}

@@ -20,7 +20,7 @@ class StartTest {
     void aPositionOfAnOlderRelayIsResumed() {
         var start = Start.decide(Optional.of(new Position(Map.of("lsn", 100))), NOW, SLOT, true);
 
-        assertThat(start).isEqualTo(new Start.Resume(NOW.sentBelow(OptionalLong.empty())));
+        assertThat(start).isEqualTo(new Start.Resume(NOW.sentBelow(OptionalLong.of(0))));
     }
 
     @Test
@@ -40,6 +40,22 @@ class StartTest {
             var start = Start.decide(stored(BEFORE, Map.of()), now, NO_SLOT, true);
             assertThat(start.checkpoint().sentBelowXid()).hasValue(0);
         }
+    }
+
+    /// As after a virtual machine is put back with its memory.
+    @Test
+    void aForkedLogIsHealedThoughTheServerSeemsToHaveRunOn() {
+        var start = Start.decide(stored(BEFORE, Map.of()), NOW, OptionalLong.of(50), History.FORKED, true);
+
+        assertThat(start).isEqualTo(new Start.Heal(NOW.sentBelow(OptionalLong.of(0)), Start.Gap.HISTORY_FORKED));
+    }
+
+    @Test
+    void aSharedLogKeepsTheProofAcrossARestart() {
+        var restarted = new Checkpoint("p", 7, "server/1/later", OptionalLong.of(900));
+
+        assertThat(Start.decide(stored(BEFORE, Map.of()), restarted, SLOT, History.SHARED, true))
+                .isEqualTo(new Start.Resume(restarted.sentBelow(BEFORE.sentBelowXid())));
     }
 
     @Test

@@ -93,17 +93,17 @@ class WakingQueueTest {
     }
 
     @Test
-    void theConnectorFindsItByItsTypeAndTheTaskByItsSlot() {
+    void theConnectorFindsItByItsTypeAndTheTaskByItsSource() {
         var found = ServiceLoader.load(QueueProvider.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(provider -> provider.name().equals("waking"))
                 .findFirst()
                 .orElseThrow();
 
-        found.configure(Map.of("slot.name", "outbox_orders"));
+        found.configure(Map.of("topic.prefix", "orders"));
 
-        assertThat(WakingQueue.of("outbox_orders")).isSameAs(found);
+        assertThat(WakingQueue.of("orders")).isSameAs(found);
         found.close();
-        assertThat(WakingQueue.of("outbox_orders")).isNull();
+        assertThat(WakingQueue.of("orders")).isNull();
     }
 }

@@ -3,8 +3,10 @@ package io.highwater.relay.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.relay.lease.Owner;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +86,7 @@ class AgreedPositionTest {
     }
 
     private void settle(String clusterId, Cluster cluster) throws ExecutionException, InterruptedException {
-        AgreedPosition.settle(file, KEY, clusterId, cluster);
+        new AgreedPosition(file, new Owner("server", "1", "slot", "db"), Duration.ZERO).settle(KEY, clusterId, cluster);
     }
 
     private Optional<ByteBuffer> inFile() {

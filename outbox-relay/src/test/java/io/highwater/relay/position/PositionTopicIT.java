@@ -3,6 +3,7 @@ package io.highwater.relay.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.relay.lease.Owner;
 import io.highwater.relay.source.Clients;
 import io.highwater.relay.source.Source;
 import io.highwater.testing.TestBroker;
@@ -14,6 +15,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -26,10 +28,12 @@ import org.junit.jupiter.api.Test;
 class PositionTopicIT {
     private static final Source SOURCE = new Source("spread", "db", 1, "d", "u", "p", Map.of(), "s", "pub", "x.y");
 
+    private static final Owner OWNER = new Owner("server", "1", "s", "d");
+
     private final Map<String, Object> client = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
     private final Admin admin = Admin.create(client);
     private KafkaProducer<byte[], byte[]> producer;
-    private PositionTopic positions = new PositionTopic(SOURCE, "server", client);
+    private PositionTopic positions = new PositionTopic(SOURCE, OWNER, client);
 
     @BeforeEach
     void createThreePartitions() throws Exception {
@@ -72,7 +76,7 @@ class PositionTopicIT {
         start();
         commit(at(2, 1));
         var unnumbered = at(0, 2);
-        unnumbered.headers().remove("hw_sequence");
+        unnumbered.headers().remove("hw_sequence").remove("hw_owner");
         commit(unnumbered);
         assertThat(start()).contains("{\"lsn\":2}");
 
@@ -82,9 +86,9 @@ class PositionTopicIT {
     }
 
     private Optional<String> start() throws Exception {
-        positions = new PositionTopic(SOURCE, "server", client);
+        positions = new PositionTopic(SOURCE, OWNER, client);
         return positions
-                .in(admin, producer)
+                .continueFrom(positions.read(admin, IsolationLevel.READ_COMMITTED), producer)
                 .read()
                 .map(found -> UTF_8.decode(found).toString());
     }

@@ -3,6 +3,7 @@ package io.highwater.relay.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Table;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -15,7 +16,8 @@ class EnginePropertiesTest {
                         "highwater.relay.engine-memory", "2MB", "highwater.relay.sources.shop.database", "shop")))
                 .bindOrCreate("highwater.relay", RelaySettings.class);
 
-        var engine = EngineProperties.of(settings.enabledSources().getFirst(), settings, "SELECT");
+        var engine = EngineProperties.of(
+                settings.enabledSources().getFirst(), settings, new Table(1, "s", "t", "s.t"), "SELECT");
 
         assertThat(engine).containsEntry("snapshot.fetch.size", "2");
     }

@@ -21,6 +21,22 @@ class SupervisorTest {
     private long nowMs = 1_000_000;
 
     @Test
+    void theLeaseOutlastsAFewFailuresButNotMany() {
+        var failing = new Supervisor();
+        var kept = new ArrayList<Boolean>();
+        failing.on(new Event.Begin(), 0);
+        for (var failure = 0; failure < 4; failure++) {
+            var start = (Effect.StartEngine) failing.on(new Event.Ready(), 0).getFirst();
+            var wait = (Effect.Schedule)
+                    failing.on(new Event.Ended(start.engine(), "disk full"), 0).getFirst();
+            kept.add(failing.wantsLease());
+            failing.on(new Event.TimeIsUp(wait.timer()), 0);
+        }
+
+        assertThat(kept).containsExactly(true, true, true, false);
+    }
+
+    @Test
     void beginsByLookingAtTheDatabase() {
         assertThat(tell(new Event.Begin())).containsExactly(new Effect.Probe());
     }

@@ -58,7 +58,8 @@ final class OutboxTable implements AutoCloseable {
     /// The table and its publication. Both may have any name, so the columns tell. If there is none, the usual names.
     private Map.Entry<String, String> published() {
         var outboxes = query("""
-            SELECT schemaname || '.' || tablename, (array_agg(pubname ORDER BY pubname <> 'outbox', pubname))[1]
+            SELECT format('%I.%I', schemaname, tablename),
+                (array_agg(pubname ORDER BY pubname <> 'outbox', pubname))[1]
             FROM pg_publication_tables JOIN pg_namespace n ON nspname = schemaname
                 JOIN pg_class t ON relnamespace = n.oid AND relname = tablename
             WHERE NOT relispartition

@@ -1,0 +1,25 @@
+package io.highwater.relay.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.debezium.jdbc.JdbcConfiguration;
+import io.debezium.jdbc.JdbcConnection;
+import java.net.URLEncoder;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.postgresql.Driver;
+
+/// Connects like Debezium's own factory, but encodes the database's name for the URL.
+///
+/// Made by the connector.
+public final class EncodingConnectionFactory implements JdbcConnection.ConnectionFactory {
+    private static final JdbcConnection.ConnectionFactory PLAIN = JdbcConnection.patternBasedFactory(
+            "jdbc:postgresql://${hostname}:${port}/${dbname}", Driver.class.getName(), Driver.class.getClassLoader());
+
+    @Override
+    public Connection connect(JdbcConfiguration settings) throws SQLException {
+        var encoded = URLEncoder.encode(settings.getDatabase(), UTF_8);
+        return PLAIN.connect(
+                JdbcConfiguration.copy(settings).withDatabase(encoded).build());
+    }
+}

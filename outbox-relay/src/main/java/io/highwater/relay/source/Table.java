@@ -1,0 +1,45 @@
+package io.highwater.relay.source;
+
+import io.debezium.relational.TableId;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/// An outbox table as PostgreSQL's catalog spells it.
+///
+/// @param sql schema and name, quoted where a statement needs that
+public record Table(long oid, String schema, String name, String sql) {
+    private static final String FIND = """
+        SELECT c.oid::bigint, nspname, relname, format('%I.%I', nspname, relname)
+        FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, (SELECT ?::text) AS given (setting),
+            unnest(ARRAY[nspname || '.', '"' || replace(nspname, '"', '""') || '".',
+                CASE nspname WHEN 'public' THEN '' END]) AS prefix,
+            unnest(ARRAY[relname::text, '"' || replace(relname, '"', '""') || '"']) AS rest
+        WHERE relkind IN ('r', 'p')
+            AND (prefix || rest = setting OR strpos(setting, '"') = 0 AND lower(prefix || rest) = lower(setting))
+        ORDER BY prefix || rest <> setting, prefix = '', c.oid LIMIT 1\
+        """;
+
+    /// @param setting `schema.table`, or a table of `public`. Each part may be in double quotes. Without any,
+    ///                another case matches if this one does not
+    public static Optional<Table> find(Connection connection, String setting) throws SQLException {
+        try (var statement = connection.prepareStatement(FIND)) {
+            statement.setString(1, setting);
+            try (var row = statement.executeQuery()) {
+                return row.next()
+                        ? Optional.of(new Table(row.getLong(1), row.getString(2), row.getString(3), row.getString(4)))
+                        : Optional.empty();
+            }
+        }
+    }
+
+    /// Debezium prints and parses the name for each streamed row, and drops the row if it comes out as another.
+    boolean isReadableByDebezium() {
+        var id = new TableId(null, schema, name);
+        try {
+            return id.equals(TableId.parse(id.toDoubleQuotedString(), false));
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}
