@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.BoundConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -59,6 +60,7 @@ class SettingsCheck implements InitializingBean {
                 var areVariables = given.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
                 names.stream()
                         .filter(name -> RELAY.isAncestorOf(name) && !isBound(name, areVariables))
+                        .filter(name -> !isEmpty(given.getConfigurationProperty(name)))
                         .forEach(SettingsCheck::unknown);
             }
         }
@@ -72,6 +74,11 @@ class SettingsCheck implements InitializingBean {
         return bound.getAll().keySet().stream()
                 .anyMatch(known ->
                         known.equals(name) || (isVariable && letters(known).equals(letters(name))));
+    }
+
+    /// As compose passes on a variable that is not set.
+    private static boolean isEmpty(@Nullable ConfigurationProperty property) {
+        return property == null || property.getValue().toString().isBlank();
     }
 
     private static String letters(ConfigurationPropertyName name) {

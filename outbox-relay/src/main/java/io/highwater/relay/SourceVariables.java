@@ -3,9 +3,13 @@ package io.highwater.relay;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -26,10 +30,25 @@ public final class SourceVariables implements EnvironmentPostProcessor {
             variables.getSource().forEach((variable, value) -> {
                 var parts = VARIABLE.matcher(variable.toLowerCase(Locale.ROOT));
                 if (parts.matches()) {
-                    properties.put("%s.%s.%s".formatted(SOURCES, parts.group(1), parts.group(2)), value);
+                    properties.put(
+                            "%s.%s.%s".formatted(SOURCES, spelling(parts.group(1), environment), parts.group(2)),
+                            value);
                 }
             });
             sources.addAfter(variables.getName(), new MapPropertySource("sourceVariables", properties));
         }
+    }
+
+    /// That of a source which is already known: slot and position depend on it.
+    private static String spelling(String words, ConfigurableEnvironment environment) {
+        var source = SOURCES.append(words.replace("_", ""));
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .flatMap(given ->
+                        given instanceof IterableConfigurationPropertySource names ? names.stream() : Stream.empty())
+                .filter(source::isParentOf)
+                .map(name -> name.getElement(SOURCES.getNumberOfElements(), ConfigurationPropertyName.Form.ORIGINAL))
+                .findFirst()
+                .orElse(words);
     }
 }

@@ -63,7 +63,8 @@ class ArchitectureTest {
 
     @Test
     void theDecisionsArePure() {
-        var pure = resideInAnyPackage(ROOT + "continuity").or(nameMatching(".*[.](Supervisor|Claim|Owner)([$].*)?"));
+        var pure = resideInAnyPackage(ROOT + "continuity")
+                .or(nameMatching(".*[.](Supervisor|Arbiter|Claim|Owner|Obstacle|Link)([$;].*)?"));
         var plain = resideInAnyPackage(
                 "java.lang..", "java.util", "java.util.function", "java.util.stream", "java.time", "org.jspecify..");
 

@@ -251,7 +251,7 @@ class GapIT {
         await().atMost(Duration.ofMinutes(3))
                 .failFast("the relay has run out of memory", () -> !relay.isAlive())
                 .until(() -> Files.readAllLines(log).stream()
-                                .filter(line -> line.contains(" forwarded "))
+                                .filter(line -> line.contains(" forwarded"))
                                 .count()
                         >= count);
     }

@@ -52,14 +52,19 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"LOAN_SERVICE", "LOANSERVICE"})
-    void aVariableCompletesTheSourceOfAFile(String name) {
-        with(Map.of("HIGHWATER_RELAY_SOURCES_" + name + "_PASSWORD", "secret"))
-                .withPropertyValues("highwater.relay.sources.loan-service.url=" + URL)
+    @CsvSource({"loan-service, LOAN_SERVICE", "loan-service, LOANSERVICE", "loanservice, LOAN_SERVICE", "shop_2, SHOP2"
+    })
+    void aVariableCompletesTheSourceOfAFile(String inFile, String name) {
+        with(Map.of(
+                        "HIGHWATER_RELAY_SOURCES_" + name + "_PASSWORD",
+                        "secret",
+                        "HIGHWATER_RELAY_SOURCES_" + name + "_PORT",
+                        ""))
+                .withPropertyValues("highwater.relay.sources." + inFile + ".url=" + URL)
                 .run(context -> assertThat(context.getBean(RelaySettings.class).enabledSources())
                         .singleElement()
-                        .returns("loan-service", Source::name)
-                        .returns("outbox_loan_service", Source::slot)
+                        .returns(inFile, Source::name)
+                        .returns("outbox_" + inFile.replace('-', '_'), Source::slot)
                         .returns("secret", Source::password));
     }
 

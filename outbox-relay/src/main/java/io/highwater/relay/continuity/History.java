@@ -7,6 +7,6 @@ public enum History {
     SHARED,
     /// It is not.
     FORKED,
-    /// The log of that time cannot be read any more.
+    /// The log of that time cannot be read.
     UNKNOWN
 }

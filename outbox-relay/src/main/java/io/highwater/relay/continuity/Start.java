@@ -28,7 +28,8 @@ public sealed interface Start {
         SLOT_AHEAD("the replication slot is ahead of the relay's position"),
         PUBLICATION_CHANGED("the publication or its table was changed"),
         SNAPSHOT_INTERRUPTED("the reading of the table was interrupted"),
-        HISTORY_FORKED("the database was restored or replaced: its log does not have the relay's position");
+        HISTORY_FORKED("the database was restored or replaced: its log does not have the relay's position"),
+        HISTORY_UNKNOWN("the server was started anew, and its log cannot be searched for the relay's position");
 
         private final String text;
 
@@ -74,7 +75,8 @@ public sealed interface Start {
             return new Heal(next, Gap.HISTORY_FORKED);
         }
         if (before.publication().equals(now.publication())) {
-            return new Resume(next);
+            var isSafe = isSameHistory(before, now, history) || position.reach() == confirmedLsn.getAsLong();
+            return isSafe ? new Resume(next) : new Heal(next, Gap.HISTORY_UNKNOWN);
         }
         return before.table() != now.table() && canDrain
                 ? new Drain(
@@ -82,13 +84,19 @@ public sealed interface Start {
                 : new Heal(next, Gap.PUBLICATION_CHANGED);
     }
 
-    /// An id says nothing about another table or history, and a server that was started anew may have been
-    /// restored. And a row keeps only 32 bits of its transaction's id.
+    /// A server that was started anew may have been restored.
+    private static boolean isSameHistory(Checkpoint before, Checkpoint now, History history) {
+        return history == History.UNKNOWN ? before.timeline().equals(now.timeline()) : history == History.SHARED;
+    }
+
+    /// An id says nothing about another table or history. And a row keeps only 32 bits of its transaction's id.
     private static long stillSentBelow(Checkpoint before, Checkpoint now, History history) {
-        var isSameHistory =
-                history == History.UNKNOWN ? before.timeline().equals(now.timeline()) : history == History.SHARED;
         var xid = before.sentBelowXid().orElse(0);
         var age = now.sentBelowXid().orElse(0) - xid;
-        return isSameHistory && before.table() == now.table() && age >= 0 && age < Integer.MAX_VALUE / 2 ? xid : 0;
+        var comparable = isSameHistory(before, now, history)
+                && before.table() == now.table()
+                && age >= 0
+                && age < Integer.MAX_VALUE / 2;
+        return comparable ? xid : 0;
     }
 }

@@ -50,15 +50,16 @@ final class ClusterRecords implements Records {
     public Topic open(String topic, Instant from) {
         try (var admin = Clients.admin(settings)) {
             var ends = Clients.highWatermarks(admin, topic);
-            var oldest = cursors(Clients.offsets(admin, ends.keySet(), OffsetSpec.earliest()), ends);
-            var wholeAfter = oldest.stream()
+            var firsts = Clients.offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
+            var starts = Clients.offsets(admin, ends.keySet(), OffsetSpec.earliest());
+            // Also finds out whether the topic may be read. Older rows may have gone to a topic that was deleted.
+            var begun = cursors(starts, ends).stream()
                     .flatMap(cursor -> cursor.read(1).stream())
                     .map(Sent::created)
                     .max(Comparator.naturalOrder())
                     .orElse(Instant.MAX);
-            var firsts = Clients.offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
-            return new Topic(
-                    List.copyOf(cursors(firsts, ends)), mayBeCompacted(admin, topic) ? Instant.MAX : wholeAfter);
+            var drops = starts.values().stream().anyMatch(start -> start > 0) || mayBeCompacted(admin, topic);
+            return new Topic(List.copyOf(cursors(firsts, ends)), drops ? Instant.MAX : begun);
         } catch (ExecutionException | KafkaException failed) {
             switch (failed instanceof ExecutionException ? failed.getCause() : failed) {
                 case UnknownTopicOrPartitionException _ -> {}

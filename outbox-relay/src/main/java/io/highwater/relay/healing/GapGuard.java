@@ -86,8 +86,7 @@ public final class GapGuard implements AutoCloseable {
         var guard = new GapGuard(source, catalog, table, start, new Proof(start, look), listener);
         if (start instanceof Start.Heal(var _, var gap)) {
             listener.heals(gap);
-            // Without transactions, a heal can have sent rows and made its slot before it has stored a position.
-            var followsHeal = gap == Start.Gap.SNAPSHOT_INTERRUPTED || gap == Start.Gap.SLOT_AHEAD;
+            var followsHeal = gap == Start.Gap.SNAPSHOT_INTERRUPTED;
             guard.sentRows = new SentRows(new ClusterRecords(source, settings), LOOK_AHEAD, followsHeal);
         }
         return guard;

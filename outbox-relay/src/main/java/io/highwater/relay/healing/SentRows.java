@@ -2,10 +2,9 @@ package io.highwater.relay.healing;
 
 import io.highwater.relay.forwarding.OutboxRow;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /// Tells a heal which rows it can leave out. In doubt a row is sent.
 ///
@@ -24,7 +23,9 @@ final class SentRows implements AutoCloseable {
     /// By the digest of topic and key: the offset of an older row, behind which the later rows must be.
     private final Map<Long, Long> barriers = new HashMap<>();
 
-    private final Set<String> topicsWithLostBarriers = new HashSet<>();
+    /// The keys for which there was no room, in 4 MB at most. All their later rows are sent, as are those of a key
+    /// that shares their bit.
+    private final BitSet furtherKeys = new BitSet();
 
     /// @param records     is closed with this
     /// @param capacity    how many records are read ahead, and how many keys are remembered
@@ -47,17 +48,17 @@ final class SentRows implements AutoCloseable {
         var found = window.take(topic, row.id(), row.created()).orElse(null);
         if (found == null) {
             if (!row.created().isAfter(wholeSince) || !window.hasSeenAllOf(topic)) {
-                raiseBarrier(topic, key, Long.MAX_VALUE);
+                raiseBarrier(key, Long.MAX_VALUE);
             }
             return false;
         }
-        if (found.offset() < barriers.getOrDefault(key, 0L) || topicsWithLostBarriers.contains(topic)) {
+        if (found.offset() < barriers.getOrDefault(key, 0L) || furtherKeys.get(bitOf(key))) {
             records.mayRepeat(topic, "older rows of their keys had to be sent, and must not be the last");
-            raiseBarrier(topic, key, Long.MAX_VALUE);
+            raiseBarrier(key, Long.MAX_VALUE);
             return false;
         }
         if (followsHeal && found.isLate()) {
-            raiseBarrier(topic, key, found.offset());
+            raiseBarrier(key, found.offset());
         }
         return true;
     }
@@ -68,15 +69,19 @@ final class SentRows implements AutoCloseable {
         return topic.wholeAfter();
     }
 
-    private void raiseBarrier(String topic, long key, long offset) {
+    private void raiseBarrier(long key, long offset) {
         if (window.isExhausted()) {
             return;
         }
         if (barriers.size() < capacity || barriers.containsKey(key)) {
             barriers.put(key, offset);
         } else {
-            topicsWithLostBarriers.add(topic);
+            furtherKeys.set(bitOf(key));
         }
+    }
+
+    private static int bitOf(long key) {
+        return Math.floorMod(key, 1 << 24);
     }
 
     @Override

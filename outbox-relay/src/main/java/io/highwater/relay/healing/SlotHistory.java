@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.replication.LogSequenceNumber;
 
@@ -17,10 +18,12 @@ import org.postgresql.replication.LogSequenceNumber;
 /// transaction id with the same microsecond of commit. No process may read from the slot, and it is not moved.
 record SlotHistory(Source source, Position position) {
     private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
-    private static final String UNDEFINED_OBJECT = "42704";
+
+    /// The publication did not exist at that time; the time is up; `temp_file_limit` is reached.
+    private static final Set<String> UNREADABLE = Set.of("42704", "57014", "53400");
 
     /// Decoding begins at the oldest transaction that was open, which can be gigabytes back.
-    private static final int PATIENCE_MS = 600_000;
+    private static final int PATIENCE_MS = 60_000;
 
     /// Two readings can differ in how often they describe a table.
     private static final int SPARE_MESSAGES = 16;
@@ -51,7 +54,9 @@ record SlotHistory(Source source, Position position) {
 
     private History search() throws SQLException {
         try (var connection = new SourceDatabase(source).connect()) {
-            connection.setNetworkTimeout(Runnable::run, PATIENCE_MS);
+            connection.setNetworkTimeout(Runnable::run, PATIENCE_MS + 5_000);
+            SourceDatabase.text(
+                    connection, "SELECT set_config('statement_timeout', '%s', false)".formatted(PATIENCE_MS));
             var committed = peek(connection, reach(), null);
             // A position within a transaction belongs to the next one that commits.
             return committed.hasPosition()
@@ -60,7 +65,7 @@ record SlotHistory(Source source, Position position) {
                     ? History.SHARED
                     : History.FORKED;
         } catch (SQLException failed) {
-            if (UNDEFINED_OBJECT.equals(failed.getSQLState())) { // the publication, at that time
+            if (UNREADABLE.contains(String.valueOf(failed.getSQLState()))) {
                 return History.UNKNOWN;
             }
             throw failed;

@@ -3,13 +3,12 @@ package io.highwater.relay.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.continuity.Position;
+import io.highwater.relay.lease.Arbiter;
 import io.highwater.relay.lease.Claim;
 import io.highwater.relay.lease.Owner;
-import io.highwater.relay.source.Link;
 import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.Source;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -34,17 +33,14 @@ public final class AgreedPosition {
     /// Valid JSON, as relays that do not know this key parse it.
     private static final ByteBuffer OWNER = ByteBuffer.wrap("\"owner\"".getBytes(UTF_8));
 
-    private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(10);
-
     private final PositionFile file;
     private final Owner owner;
-    private final Duration silence;
+    private final Arbiter arbiter;
 
-    /// @param heartbeatInterval how often an idle relay stores its position
-    public AgreedPosition(PositionFile file, Owner owner, Duration heartbeatInterval) {
+    public AgreedPosition(PositionFile file, Owner owner, Arbiter arbiter) {
         this.file = file;
         this.owner = owner;
-        this.silence = SHORTEST_SILENCE.plus(heartbeatInterval);
+        this.arbiter = arbiter;
     }
 
     /// Whether this relay has not had the source's name yet, or has lost it.
@@ -63,11 +59,10 @@ public final class AgreedPosition {
     /// @throws ObstacleException if the source's name belongs to another owner
     public void checkAgainst(Optional<Claim> claim) throws ObstacleException {
         var isForgotten = file.read().filter(Map::isEmpty).isPresent();
-        var objection = claim.flatMap(
-                last -> last.objectionTo(owner, previousOwner(), Instant.now().minus(silence)));
+        var objection = claim.flatMap(last -> arbiter.objection(last, owner, previousOwner(), Instant.now()));
         if (objection.isPresent() && !isForgotten) {
             remove(file, OWNER);
-            throw new ObstacleException(Link.CONFLICT, objection.get());
+            throw new ObstacleException(objection.get().link(), objection.get().what());
         }
     }
 

@@ -10,6 +10,7 @@ import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.healing.GapGuard;
 import io.highwater.relay.healing.HealingListener;
+import io.highwater.relay.lease.Arbiter;
 import io.highwater.relay.lease.Lease;
 import io.highwater.relay.position.AgreedPosition;
 import io.highwater.relay.position.PositionFile;
@@ -58,9 +59,15 @@ public final class EngineRun {
     /// @param lastFailure why the run before this one has ended
     /// @param onPolling   runs when the engine has connected
     public static <L extends ForwardingListener & HealingListener> EngineRun open(
-            Source source, RelaySettings settings, Lease lease, L listener, String lastFailure, Runnable onPolling)
+            Source source,
+            RelaySettings settings,
+            Lease lease,
+            Arbiter arbiter,
+            L listener,
+            String lastFailure,
+            Runnable onPolling)
             throws SQLException, ObstacleException {
-        var outlet = Outlet.open(source, settings, lease.owner(), listener);
+        var outlet = Outlet.open(source, settings, lease.owner(), arbiter, listener);
         try {
             var stored = AgreedPosition.of(source, PositionFile.of(source, settings));
             var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();

@@ -8,6 +8,7 @@ import io.highwater.relay.forwarding.Positions;
 import io.highwater.relay.forwarding.QuarantineRecords;
 import io.highwater.relay.forwarding.RowMapper;
 import io.highwater.relay.forwarding.TransactionForwarder;
+import io.highwater.relay.lease.Arbiter;
 import io.highwater.relay.lease.Owner;
 import io.highwater.relay.position.AgreedPosition;
 import io.highwater.relay.position.Placement;
@@ -61,7 +62,7 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
     /// @throws KafkaException        if the cluster does not answer
     /// @throws IllegalStateException if it cannot do what the settings want
     /// @throws ObstacleException     if the source's name belongs to another owner
-    static Outlet open(Source source, RelaySettings settings, Owner owner, ForwardingListener listener)
+    static Outlet open(Source source, RelaySettings settings, Owner owner, Arbiter arbiter, ForwardingListener listener)
             throws ObstacleException {
         var client = Clients.settings(settings);
         var file = PositionFile.of(source, settings);
@@ -70,8 +71,8 @@ record Outlet(Delivery delivery, KafkaProducer<byte[], byte[]> producer, Functio
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
         if (settings.delivery() != Delivery.AT_LEAST_ONCE) {
             var positions = new PositionTopic(source, owner, client);
-            var transactions = transactions(
-                    source, settings, client, positions, new AgreedPosition(file, owner, settings.heartbeatInterval()));
+            var transactions =
+                    transactions(source, settings, client, positions, new AgreedPosition(file, owner, arbiter));
             if (transactions.isPresent()) {
                 var producer = transactions.get();
                 return new Outlet(

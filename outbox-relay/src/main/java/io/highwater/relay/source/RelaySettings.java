@@ -3,7 +3,6 @@ package io.highwater.relay.source;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -92,11 +91,8 @@ public record RelaySettings(
             Map<String, SourceSettings> sources, String host, int port, String user, String password) {
         var readsShop = sources.values().stream().allMatch(source -> source.url() == null);
         var enabled = new ArrayList<Source>();
-        var seen = new HashSet<Map.Entry<String, SourceSettings>>();
         new TreeMap<>(sources).forEach((name, own) -> {
-            // Spring binds a source once for each spelling of its name, as in a file and in a variable.
-            var isNew = seen.add(Map.entry(name.replaceAll("[-_]", ""), own));
-            if (isNew && or(own.enabled(), readsShop || !own.builtIn() || own.url() != null)) {
+            if (!isAlias(name, sources) && or(own.enabled(), readsShop || !own.builtIn() || own.url() != null)) {
                 var source = new Source(
                         name,
                         or(own.host(), host),
@@ -112,6 +108,14 @@ public record RelaySettings(
             }
         });
         return List.copyOf(enabled);
+    }
+
+    /// Spring binds the source `loan-service` of a file a second time if a variable spells it `LOANSERVICE`.
+    private static boolean isAlias(String name, Map<String, SourceSettings> sources) {
+        return sources.entrySet().stream()
+                .anyMatch(other -> !other.getKey().equals(name)
+                        && other.getKey().replaceAll("[-_]", "").equals(name)
+                        && other.getValue().equals(sources.get(name)));
     }
 
     private static <T> T or(@Nullable T value, T otherwise) {

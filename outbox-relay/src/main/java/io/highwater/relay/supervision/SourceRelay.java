@@ -1,5 +1,6 @@
 package io.highwater.relay.supervision;
 
+import io.highwater.relay.lease.Arbiter;
 import io.highwater.relay.position.AgreedPosition;
 import io.highwater.relay.position.PositionFile;
 import io.highwater.relay.run.EngineRun;
@@ -37,6 +38,7 @@ public final class SourceRelay {
     private final RelaySettings settings;
     private final Clock clock;
     private final Readiness readiness;
+    private final Arbiter arbiter;
     private final LogWatch walWatch;
     private final SourceProgress progress;
     private final SourceReport report;
@@ -51,6 +53,7 @@ public final class SourceRelay {
         this.progress = new SourceProgress(source, clock, meters);
         this.report = new SourceReport(source, clock, progress, meters);
         this.walWatch = new LogWatch(source, report);
+        this.arbiter = new Arbiter(settings.heartbeatInterval());
         this.readiness = new Readiness(source, settings);
         // Not virtual, like the relay's other loops: virtual threads that load classes from the executable jar at the
         // same time can block all their carriers for good (spring-projects/spring-boot#51463).
@@ -139,10 +142,7 @@ public final class SourceRelay {
     }
 
     private void waitFor(Obstacle obstacle) {
-        if (obstacle.link() == Link.ENGINE || obstacle.link() == Link.CONFLICT) {
-            report.retries(obstacle.what());
-        }
-        report.heldUpBy(obstacle);
+        report.waitsFor(obstacle);
         take(new Event.Missing(obstacle.what()));
     }
 
@@ -167,12 +167,12 @@ public final class SourceRelay {
                     source,
                     settings,
                     readiness.lease(),
+                    arbiter,
                     progress,
                     report.lastObstacle().what(),
                     () -> tell(new Event.Polling(engine)));
         } catch (ObstacleException refused) {
-            report.retries(refused.obstacle().what());
-            report.heldUpBy(refused.obstacle());
+            report.waitsFor(refused.obstacle());
             take(new Event.Refused(refused.obstacle().what()));
             return;
         } catch (SQLException | RuntimeException failed) {

@@ -139,11 +139,13 @@ final class SourceReport {
         lastObstacle = obstacle;
     }
 
-    /// A failure that is tried again; logged once.
-    void retries(String error) {
-        if (!error.equals(lastMissing)) {
-            warn(error, "nothing is sent until a retry succeeds");
-            lastMissing = error;
+    /// What is a failure, and no usual wait, gets one warning.
+    void waitsFor(Obstacle obstacle) {
+        lastObstacle = obstacle;
+        var isFailure = obstacle.link() == Link.ENGINE || obstacle.link() == Link.CONFLICT;
+        if (isFailure && !obstacle.what().equals(lastMissing)) {
+            warn(obstacle.what(), "nothing is sent until a retry succeeds");
+            lastMissing = obstacle.what();
         }
     }
 

@@ -59,6 +59,17 @@ class StartTest {
     }
 
     @Test
+    void aLogThatCannotBeSearchedIsTrustedOnlyIfTheServerRanOn() {
+        var restarted = new Checkpoint("p", 7, "server/1/later", OptionalLong.of(900));
+        var behind = OptionalLong.of(50);
+
+        assertThat(Start.decide(stored(BEFORE, Map.of()), NOW, behind, History.UNKNOWN, true))
+                .isInstanceOf(Start.Resume.class);
+        assertThat(Start.decide(stored(BEFORE, Map.of()), restarted, behind, History.UNKNOWN, true))
+                .isInstanceOf(Start.Heal.class);
+    }
+
+    @Test
     void anInterruptedHealBeginsAgainAtTheSameRows() {
         var start = Start.decide(stored(BEFORE, Map.of("snapshot", "INITIAL")), NOW, SLOT, true);
 

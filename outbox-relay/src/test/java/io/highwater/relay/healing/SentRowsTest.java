@@ -36,6 +36,14 @@ class SentRowsTest {
     }
 
     @Test
+    void manyExpiredRowsRepeatNoRowOfAnotherKey() {
+        var rows = rows(new Random(1), 1_000, Integer.MAX_VALUE);
+        rows.stream().skip(300).forEach(this::send);
+
+        assertThat(heal(rows, 100, false)).isEqualTo(rows.subList(0, 300));
+    }
+
+    @Test
     void aRowThatCommittedLateRepeatsNoOther() {
         var rows = rows(new Random(1), 3, 1);
         send(rows.get(0));

@@ -3,6 +3,7 @@ package io.highwater.relay.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.relay.lease.Arbiter;
 import io.highwater.relay.lease.Owner;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -86,7 +87,8 @@ class AgreedPositionTest {
     }
 
     private void settle(String clusterId, Cluster cluster) throws ExecutionException, InterruptedException {
-        new AgreedPosition(file, new Owner("server", "1", "slot", "db"), Duration.ZERO).settle(KEY, clusterId, cluster);
+        new AgreedPosition(file, new Owner("server", "1", "slot", "db"), new Arbiter(Duration.ZERO))
+                .settle(KEY, clusterId, cluster);
     }
 
     private Optional<ByteBuffer> inFile() {

@@ -1,0 +1,68 @@
+package io.highwater.relay.lease;
+
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.Obstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a relay may use the name of a source, given the [Claim] in the cluster. Pure.
+///
+/// A claim for another start of the same data is from before a restart, or from a copy that runs beside this
+/// server. The first falls silent. The second is renewed, and then stands for good: its relay may pause without
+/// losing the name.
+///
+/// Thread-safety: none; owned by the source's loop.
+public final class Arbiter {
+    private static final Duration LATEST_HEARTBEAT = Duration.ofSeconds(10);
+
+    /// A relay whose server has stopped can still finish a batch.
+    private static final Duration LAST_BATCH = Duration.ofSeconds(3);
+
+    private final Duration silence;
+    private @Nullable Doubt doubt;
+
+    /// @param since the time of the first claim that stood against `wanted`
+    private record Doubt(Owner wanted, Instant since) {}
+
+    /// @param heartbeatInterval how often an idle relay stores its position
+    public Arbiter(Duration heartbeatInterval) {
+        silence = heartbeatInterval.plus(LATEST_HEARTBEAT);
+    }
+
+    /// Empty if the relay may go on.
+    ///
+    /// @param wanted   what it holds the lease for
+    /// @param previous what it has read before, by its own file. It may follow its database to another server
+    public Optional<Obstacle> objection(Claim claim, Owner wanted, Optional<Owner> previous, Instant now) {
+        if (claim.owner().equals(wanted) || previous.equals(Optional.of(claim.owner()))) {
+            return Optional.empty();
+        }
+        if (!claim.owner().hasDataOf(wanted)) {
+            return conflict("%s, but this relay reads %s".formatted(describe(claim.owner()), describe(wanted)));
+        }
+        if (doubt == null || !doubt.wanted().equals(wanted)) {
+            doubt = new Doubt(wanted, claim.at());
+        }
+        if (claim.at().isAfter(doubt.since().plus(LAST_BATCH))) {
+            return conflict("a copy of this server, or to its original");
+        }
+        return claim.at().plus(silence).isAfter(now)
+                ? Optional.of(
+                        new Obstacle(Link.STANDBY, "another relay has just used the source's name, and may still run"))
+                : Optional.empty();
+    }
+
+    private static Optional<Obstacle> conflict(String holder) {
+        return Optional.of(new Obstacle(
+                Link.CONFLICT,
+                ("in this cluster the source's name belongs to %s; give the source another name,"
+                                + " or stop the other relay and take the name over with the action resnapshot")
+                        .formatted(holder)));
+    }
+
+    private static String describe(Owner owner) {
+        return "database %s (slot %s, server %s)".formatted(owner.database(), owner.slot(), owner.server());
+    }
+}
