@@ -16,8 +16,9 @@ import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.stereotype.Component;
@@ -87,11 +88,7 @@ class SettingsCheck implements InitializingBean {
 
     private static void unknown(ConfigurationPropertyName name) {
         if (SourceVariables.SOURCES.isAncestorOf(name)) {
-            throw new InvalidConfigurationPropertyValueException(
-                    name.toString(),
-                    "…",
-                    "a source has no such setting. It has url, host, port, database, user, password, table,"
-                            + " publication, slot and enabled");
+            throw new UnknownSettingException(name);
         }
         LOG.warn("{} is ignored: the relay has no such setting", name);
     }
@@ -134,6 +131,23 @@ class SettingsCheck implements InitializingBean {
                         ProducerConfig.configNames(), ConsumerConfig.configNames(), AdminClientConfig.configNames())
                 .noneMatch(known -> known.contains(name))) {
             LOG.warn("Kafka's clients do not know the setting {}; only a plug-in can use it", name);
+        }
+    }
+
+    static final class UnknownSettingException extends RuntimeException {
+        UnknownSettingException(ConfigurationPropertyName name) {
+            super(name + " is no setting of a source.");
+        }
+    }
+
+    /// Spring Boot's own reports of a wrong property print its value.
+    static final class Analyzer extends AbstractFailureAnalyzer<UnknownSettingException> {
+        @Override
+        protected FailureAnalysis analyze(Throwable failure, UnknownSettingException cause) {
+            return new FailureAnalysis(
+                    cause.getMessage(),
+                    "Use url, host, port, database, user, password, table, publication, slot or enabled.",
+                    cause);
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +93,16 @@ class SettingsTest {
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log).contains(warning).doesNotContain("secret");
+    }
+
+    @Test
+    void theReportOfARefusedStartHasNoValue(CapturedOutput log) {
+        assertThatThrownBy(
+                () -> SpringApplication.run(new Class<?>[] {Binding.class, SettingsCheck.class}, new String[] {
+                    "--spring.main.web-application-type=none", "--highwater.relay.sources.loans.pasword=secret"
+                }));
+
+        assertThat(log).contains("loans.pasword", "Use url").doesNotContain("secret");
     }
 
     private static ApplicationContextRunner with(Map<String, Object> variables) {

@@ -23,8 +23,8 @@ public final class Arbiter {
     private final Duration silence;
     private @Nullable Doubt doubt;
 
-    /// @param since the time of the first claim that stood against `wanted`
-    private record Doubt(Owner wanted, Instant since) {}
+    /// @param since the time of the first claim that stood in the way. It outlasts a restart of either server
+    private record Doubt(Owner holder, Owner wanted, Instant since) {}
 
     /// @param heartbeatInterval how often an idle relay stores its position
     public Arbiter(Duration heartbeatInterval) {
@@ -42,10 +42,13 @@ public final class Arbiter {
         if (!claim.owner().hasDataOf(wanted)) {
             return conflict("%s, but this relay reads %s".formatted(describe(claim.owner()), describe(wanted)));
         }
-        if (doubt == null || !doubt.wanted().equals(wanted)) {
-            doubt = new Doubt(wanted, claim.at());
-        }
-        if (claim.at().isAfter(doubt.since().plus(LAST_BATCH))) {
+        var since = doubt != null
+                        && (doubt.holder().equals(claim.owner())
+                                || doubt.wanted().equals(wanted))
+                ? doubt.since()
+                : claim.at();
+        doubt = new Doubt(claim.owner(), wanted, since);
+        if (claim.at().isAfter(since.plus(LAST_BATCH))) {
             return conflict("a copy of this server, or to its original");
         }
         return claim.at().plus(silence).isAfter(now)

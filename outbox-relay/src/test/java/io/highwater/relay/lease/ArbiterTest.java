@@ -26,6 +26,8 @@ class ArbiterTest {
         assertThat(ask(BEFORE, 100, RESTARTED, 101)).contains(Link.STANDBY);
         assertThat(ask(BEFORE, 105, RESTARTED, 106)).contains(Link.CONFLICT);
         assertThat(ask(BEFORE, 105, RESTARTED, 9_000)).contains(Link.CONFLICT);
+        assertThat(ask(BEFORE, 105, new Owner("server", "3", "slot", "loans"), 9_000))
+                .contains(Link.CONFLICT);
     }
 
     @Test

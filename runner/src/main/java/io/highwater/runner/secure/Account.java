@@ -90,7 +90,8 @@ record Account(String process, String role, List<String> reads, List<String> dec
         if (process.equals(Ports.RELAY)) {
             ALL.stream()
                     .flatMap(account -> account.declares.stream())
-                    .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE, AclOperation.READ)));
+                    .forEach(topic -> acls.addAll(
+                            onTopic(topic, AclOperation.WRITE, AclOperation.READ, AclOperation.DESCRIBE_CONFIGS)));
             for (String kept : List.of("outbox_quarantine", "outbox_quarantine_decisions")) {
                 acls.addAll(onTopic(kept, AclOperation.ALTER_CONFIGS, AclOperation.DESCRIBE_CONFIGS));
             }
