@@ -62,6 +62,27 @@ class NamesIT {
     }
 
     @Test
+    void aRowArrivesThatWasWrittenWhileItsSchemaHadAnotherName() throws Exception {
+        var database = server.another(trial.name());
+        rename(database, "loans", "events");
+        database.execute("GRANT USAGE ON SCHEMA loans TO relay");
+        trial.createTopic();
+        trial.insert(database, "before");
+        var settings = Map.of("table", "loans.events");
+        var first = trial.relay(database, directory, settings);
+        assertThat(trial.sentBy(first, database)).containsExactly("before");
+
+        database.execute("ALTER SCHEMA loans RENAME TO lending");
+        trial.insert(database, "meanwhile");
+        trial.stop(first, database);
+        database.execute("ALTER SCHEMA lending RENAME TO loans");
+        trial.insert(database, "after");
+
+        assertThat(trial.sentBy(trial.relay(database, directory, settings), database))
+                .containsExactly("before", "meanwhile", "after");
+    }
+
+    @Test
     void aNameThatDebeziumWouldMisreadIsRefused() throws SQLException {
         var database = server.another(trial.name());
         rename(database, "loans", "a''b");

@@ -40,6 +40,11 @@ public record Checkpoint(String publication, long table, String timeline, Option
         return fields;
     }
 
+    /// Whether the same rows are streamed. A position of an older relay does not have the version of the schema.
+    boolean hasPublicationOf(Checkpoint now) {
+        return now.publication.equals(publication) || now.publication.startsWith(publication + "/");
+    }
+
     Checkpoint sentBelow(OptionalLong xid) {
         return new Checkpoint(publication, table, timeline, xid);
     }

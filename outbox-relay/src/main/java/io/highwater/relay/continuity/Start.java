@@ -26,7 +26,7 @@ public sealed interface Start {
     enum Gap {
         SLOT_GONE("the replication slot is gone"),
         SLOT_AHEAD("the replication slot is ahead of the relay's position"),
-        PUBLICATION_CHANGED("the publication or its table was changed"),
+        PUBLICATION_CHANGED("the publication or its table was changed, or the table's schema"),
         SNAPSHOT_INTERRUPTED("the reading of the table was interrupted"),
         HISTORY_FORKED("the database was restored or replaced: its log does not have the relay's position"),
         HISTORY_UNKNOWN("the server was started anew, and its log cannot be searched for the relay's position");
@@ -74,7 +74,7 @@ public sealed interface Start {
         if (history == History.FORKED) {
             return new Heal(next, Gap.HISTORY_FORKED);
         }
-        if (before.publication().equals(now.publication())) {
+        if (before.hasPublicationOf(now)) {
             var isSafe = isSameHistory(before, now, history) || position.reach() == confirmedLsn.getAsLong();
             return isSafe ? new Resume(next) : new Heal(next, Gap.HISTORY_UNKNOWN);
         }

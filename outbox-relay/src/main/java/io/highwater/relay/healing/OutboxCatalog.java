@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 final class OutboxCatalog {
     /// `xmin` changes with every update of a catalog row. The table's row type stands for its name: unlike its row in
     /// `pg_class`, a grant or a new partition leaves it alone. `pg_depend` has the schemas of a publication.
+    /// The engine also leaves out the rows of a renamed schema, and only the schema's own row tells of a rename.
     private static final String LOOK = """
         SELECT md5(concat_ws('/',
                 (SELECT concat_ws(':', p.oid, p.xmin,
@@ -24,7 +25,9 @@ final class OutboxCatalog {
                     FROM pg_publication p WHERE pubname = ?::name),
                 (SELECT y.oid || '.' || y.xmin FROM pg_class c JOIN pg_type y ON y.oid = reltype WHERE c.oid = t.oid),
                 (SELECT array_agg(c.oid ORDER BY c.oid) FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid
-                    WHERE inhparent = t.oid AND relpersistence <> 'p'))),
+                    WHERE inhparent = t.oid AND relpersistence <> 'p')))
+                || concat('/',
+                    (SELECT n.xmin FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = t.oid)),
             txid_snapshot_xmin(txid_current_snapshot()),
             CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END - '0/0',
             now()

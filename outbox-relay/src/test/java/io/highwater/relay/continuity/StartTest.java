@@ -24,6 +24,17 @@ class StartTest {
     }
 
     @Test
+    void theVersionOfTheSchemaCountsOnceAPositionHasIt() {
+        var versioned = new Checkpoint("p/70", 7, "server/1", OptionalLong.of(900));
+        var renamed = new Checkpoint("p/701", 7, "server/1", OptionalLong.of(900));
+
+        assertThat(Start.decide(stored(BEFORE, Map.of()), versioned, SLOT, true))
+                .isEqualTo(new Start.Resume(versioned.sentBelow(BEFORE.sentBelowXid())));
+        assertThat(Start.decide(stored(versioned, Map.of()), renamed, SLOT, true))
+                .isInstanceOf(Start.Heal.class);
+    }
+
+    @Test
     void aFailoverThatKeepsTheSlotIsNoGap() {
         var promoted = new Checkpoint("p", 7, "server/2", OptionalLong.of(900));
 
