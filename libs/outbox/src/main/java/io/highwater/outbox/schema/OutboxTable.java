@@ -35,9 +35,12 @@ public final class OutboxTable {
         FROM pg_roles WHERE rolname = :role\
         """;
 
+    /// Even a needless grant on the schema makes the relay heal the other outboxes in it.
     private static final String GRANTS = """
-        SELECT format('GRANT USAGE ON SCHEMA %2$I TO %1$I; GRANT SELECT ON outbox_event TO %1$I',
-            :role::text, :schema::text)\
+        SELECT concat(
+            CASE WHEN NOT has_schema_privilege(:role::name, :schema::text, 'USAGE')
+                THEN format('GRANT USAGE ON SCHEMA %I TO %I; ', :schema::text, :role::text) END,
+            format('GRANT SELECT ON outbox_event TO %I', :role::text))\
         """;
 
     private final JdbcTemplate statements;

@@ -130,7 +130,7 @@ class SchemasIT {
                 .withPropertyValues("highwater.schema.mode=" + mode)
                 .run(this::assertAppends);
 
-        assertThat(log).contains("until its owner runs: GRANT USAGE ON SCHEMA public TO relay; GRANT SELECT");
+        assertThat(log).contains("until its owner runs: GRANT SELECT");
     }
 
     @Test
