@@ -4,6 +4,8 @@ import io.highwater.relay.source.Link;
 import io.highwater.relay.source.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ public final class Arbiter {
     private final Duration silence;
     private @Nullable Doubt doubt;
 
-    /// @param since the time of the first claim that stood in the way. It outlasts a restart of either server
+    /// @param since when a claim first stood in the way, by the later clock. It outlasts a restart of either server
     private record Doubt(Owner holder, Owner wanted, Instant since) {}
 
     /// @param heartbeatInterval how often an idle relay stores its position
@@ -46,7 +48,7 @@ public final class Arbiter {
                         && (doubt.holder().equals(claim.owner())
                                 || doubt.wanted().equals(wanted))
                 ? doubt.since()
-                : claim.at();
+                : Collections.max(List.of(claim.at(), now));
         doubt = new Doubt(claim.owner(), wanted, since);
         if (claim.at().isAfter(since.plus(LAST_BATCH))) {
             return conflict("a copy of this server, or to its original");

@@ -31,6 +31,12 @@ class ArbiterTest {
     }
 
     @Test
+    void aLastBatchAfterAnIdleTimeIsNoCopy() {
+        assertThat(ask(BEFORE, 100, RESTARTED, 105)).contains(Link.STANDBY);
+        assertThat(ask(BEFORE, 104, RESTARTED, 119)).isEmpty();
+    }
+
+    @Test
     void aSecondRestartIsNoCopy() {
         assertThat(ask(BEFORE, 100, RESTARTED, 101)).contains(Link.STANDBY);
         assertThat(ask(RESTARTED, 500, new Owner("server", "3", "slot", "loans"), 515))
