@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 ///                     snapshot that sends every row regardless
 public record Checkpoint(String publication, long table, String timeline, OptionalLong sentBelowXid) {
     private static final String PUBLICATION = "hw_publication";
+    private static final String SCHEMA = "hw_schema";
     private static final String TABLE = "hw_table";
     private static final String TIMELINE = "hw_timeline";
     private static final String SENT_BELOW_XID = "hw_sent_below_xid";
@@ -28,14 +29,20 @@ public record Checkpoint(String publication, long table, String timeline, Option
             var xid = position.get(SENT_BELOW_XID) instanceof Number known
                     ? OptionalLong.of(known.longValue())
                     : OptionalLong.empty();
-            return Optional.of(new Checkpoint(publication, table.longValue(), timeline, xid));
+            var schema = position.get(SCHEMA) instanceof String version ? "/" + version : "";
+            return Optional.of(new Checkpoint(publication + schema, table.longValue(), timeline, xid));
         }
         return Optional.empty();
     }
 
     /// The fields that are added to a position.
     public Map<String, Object> fields() {
-        var fields = new HashMap<String, Object>(Map.of(PUBLICATION, publication, TABLE, table, TIMELINE, timeline));
+        // Stored apart, or an older relay would take the version of the schema for a changed digest.
+        var parts = publication.split("/", 2);
+        var fields = new HashMap<String, Object>(Map.of(PUBLICATION, parts[0], TABLE, table, TIMELINE, timeline));
+        if (parts.length > 1) {
+            fields.put(SCHEMA, parts[1]);
+        }
         sentBelowXid.ifPresent(xid -> fields.put(SENT_BELOW_XID, xid));
         return fields;
     }

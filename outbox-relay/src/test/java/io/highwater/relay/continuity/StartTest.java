@@ -35,6 +35,14 @@ class StartTest {
     }
 
     @Test
+    void anOlderRelayFindsItsOwnDigestInThePosition() {
+        var versioned = new Checkpoint("p/70", 7, "server/1", OptionalLong.of(900));
+
+        assertThat(versioned.fields()).containsEntry("hw_publication", "p");
+        assertThat(Checkpoint.in(versioned.fields())).contains(versioned);
+    }
+
+    @Test
     void aFailoverThatKeepsTheSlotIsNoGap() {
         var promoted = new Checkpoint("p", 7, "server/2", OptionalLong.of(900));
 
