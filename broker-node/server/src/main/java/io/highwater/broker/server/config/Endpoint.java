@@ -10,8 +10,11 @@ import java.util.regex.Pattern;
 /// @param host     empty means every interface
 /// @param port     0 lets the system choose
 public record Endpoint(String listener, String host, int port) {
-    private static final Pattern FORM =
-            Pattern.compile("([A-Za-z0-9_-]+)://(?:\\[([0-9A-Fa-f:.%]*)]|([^:/]*)):(\\d{1,5})");
+    /// `host:port`. An IPv6 address may have a zone, and needs no brackets: templates leave them out.
+    static final String ADDRESS =
+            "\\[?(?<host>[^:/\\[\\]]*|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*(?:%[\\w.-]+)?)]?:(?<port>\\d{1,5})";
+
+    private static final Pattern FORM = Pattern.compile("([\\w.-]+)://" + ADDRESS);
     private static final int MAX_PORT = 65_535;
 
     static Endpoint parse(String text) {
@@ -19,13 +22,12 @@ public record Endpoint(String listener, String host, int port) {
         if (!matcher.matches()) {
             throw new IllegalArgumentException(text);
         }
-        int port = Integer.parseInt(matcher.group(4));
+        int port = Integer.parseInt(matcher.group("port"));
         if (port > MAX_PORT) {
             throw new IllegalArgumentException(text);
         }
-        String bracketed = matcher.group(2);
-        return new Endpoint(
-                matcher.group(1).toUpperCase(Locale.ROOT), bracketed == null ? matcher.group(3) : bracketed, port);
+
+        return new Endpoint(matcher.group(1).toUpperCase(Locale.ROOT), matcher.group("host"), port);
     }
 
     /// The same listener at the port that was really bound.

@@ -5,18 +5,16 @@ import java.util.regex.Pattern;
 
 /// One entry of `controller.quorum.voters`: `id@host:port`.
 public record QuorumVoter(int id, String host, int port) {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})@(?:\\[([0-9A-Fa-f:.%]*)]|([^:/]+)):(\\d{1,5})");
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9})@(?:[\\w.-]*://)?" + Endpoint.ADDRESS);
 
     static QuorumVoter parse(String text) {
         Matcher matcher = FORM.matcher(text);
-        if (!matcher.matches()) {
+        if (!matcher.matches() || matcher.group("host").isEmpty()) {
             throw new IllegalArgumentException(text);
         }
-        String bracketed = matcher.group(2);
+
         return new QuorumVoter(
-                Integer.parseInt(matcher.group(1)),
-                bracketed == null ? matcher.group(3) : bracketed,
-                Integer.parseInt(matcher.group(4)));
+                Integer.parseInt(matcher.group(1)), matcher.group("host"), Integer.parseInt(matcher.group("port")));
     }
 
     @Override

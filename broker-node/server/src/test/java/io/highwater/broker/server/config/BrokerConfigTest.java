@@ -148,6 +148,15 @@ class BrokerConfigTest {
         assertThat(config.voters()).contains(new QuorumVoter(2, "::1", 2));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"::1", "::", "2001:db8::7", "fe80::1%eth0", "::ffff:192.0.2.1"})
+    void anIpv6AddressNeedsNoBrackets(String host) {
+        for (String address : List.of(host + ":9092", "[" + host + "]:9092")) {
+            assertThat(Endpoint.parse("CLIENT://" + address)).isEqualTo(new Endpoint("CLIENT", host, 9092));
+            assertThat(QuorumVoter.parse("1@" + address)).isEqualTo(new QuorumVoter(1, host, 9092));
+        }
+    }
+
     @Test
     void inAClusterReplicasKeepRecordsSafe() {
         var voters = Map.of("node.id", "1", "controller.quorum.voters", "1@localhost:9092,2@localhost:9093");
