@@ -156,7 +156,8 @@ class TransactionsIT {
     @Test
     void patternsThatAreInvalidOrWouldFillTheHeapAreRefused() {
         try (var admin = broker.admin()) {
-            for (String pattern : List.of("(", "((a{999}){999}){999}", "(".repeat(10_000) + ")".repeat(10_000))) {
+            for (String pattern :
+                    List.of("(", "((a{999}){999}){999}", "(".repeat(16_000) + ")".repeat(16_000) + "{2}")) {
                 assertThatThrownBy(() ->
                                 admin.listTransactions(matching(pattern)).all().get())
                         .hasCauseInstanceOf(InvalidRegularExpression.class);

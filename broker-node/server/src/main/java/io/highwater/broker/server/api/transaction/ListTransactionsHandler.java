@@ -71,18 +71,22 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
         }
         var states = new LinkedHashSet<>(request.stateFilters());
         var producers = new HashSet<>(request.producerIdFilters());
-        return response.unknownStateFilters(states.stream()
-                        .filter(state -> !TransactionState.isLabel(state))
-                        .toList())
-                .transactionStates(parts.stream()
-                        .flatMap(Part::listed)
-                        .filter(listed -> call.rights().has(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
-                        .filter(listed -> states.isEmpty() || states.contains(listed.transactionState()))
-                        .filter(listed -> producers.isEmpty() || producers.contains(listed.producerId()))
-                        .filter(listed -> pattern.get().test(listed.transactionalId()))
-                        .peek(listed -> call.scale()
-                                .accept(LISTED_BYTES
-                                        + 2L * listed.transactionalId().length()))
-                        .toList());
+        try {
+            return response.unknownStateFilters(states.stream()
+                            .filter(state -> !TransactionState.isLabel(state))
+                            .toList())
+                    .transactionStates(parts.stream()
+                            .flatMap(Part::listed)
+                            .filter(listed -> call.rights().has(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
+                            .filter(listed -> states.isEmpty() || states.contains(listed.transactionState()))
+                            .filter(listed -> producers.isEmpty() || producers.contains(listed.producerId()))
+                            .filter(listed -> pattern.get().test(listed.transactionalId()))
+                            .peek(listed -> call.scale()
+                                    .accept(LISTED_BYTES
+                                            + 2L * listed.transactionalId().length()))
+                            .toList());
+        } catch (ClientPattern.TooComplexException _) {
+            return response.errorCode(call.code(ErrorCode.INVALID_REGULAR_EXPRESSION));
+        }
     }
 }

@@ -1,0 +1,60 @@
+package io.highwater.broker.server.api;
+
+import java.util.ArrayDeque;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Measures an RE2 expression before it is compiled. RE2/J writes counted repetitions out and has no limit of its own:
+/// `((a{999}){999}){999}` would fill the heap.
+final class PatternSize {
+    private static final String CHARACTER = "(?>\\\\x\\{\\w*+}|\\\\x..|\\\\[0-7]{1,3}|\\\\.|.)";
+    private static final String NAMED_CLASS = "\\\\[pP](?>\\{[\\w^]*+}|.)|\\\\[dDsSwW]";
+    private static final String CLASS_ITEM =
+            "(?>\\[:\\^?\\w++:]|%1$s|%2$s(?:-(?!])%2$s)?)".formatted(NAMED_CLASS, CHARACTER);
+
+    private static final Pattern TOKEN = Pattern.compile(
+            String.join(
+                    "|",
+                    "\\\\Q(?<quoted>.*?)(?:\\\\E|\\z)",
+                    "(?<flags>\\(\\?[a-zA-Z-]*+\\))",
+                    "\\{(?:\\d{1,4},)?(?<times>\\d{1,4}),?}",
+                    "\\[\\^?+%1$s(?:(?!])%1$s)*+]?".formatted(CLASS_ITEM),
+                    NAMED_CLASS,
+                    CHARACTER),
+            Pattern.DOTALL);
+
+    private static final Pattern UNICODE_CLASS = Pattern.compile("\\\\[pP]");
+
+    /// A class such as `\pL` has a table of ranges, which its repetitions share.
+    private static final int UNICODE_CLASS_SIZE = 50;
+
+    private PatternSize() {}
+
+    /// The characters, classes and operators of an expression with its repetitions written out. The count stops
+    /// beyond [Integer#MAX_VALUE], and means nothing for an invalid expression.
+    static long of(String expression) {
+        var groupStarts = new ArrayDeque<Long>();
+        long size =
+                UNICODE_CLASS_SIZE * UNICODE_CLASS.matcher(expression).results().count();
+        long operandStart = size;
+        for (Matcher token = TOKEN.matcher(expression); size < Integer.MAX_VALUE && token.find(); ) {
+            String times = token.group("times");
+            String quoted = token.group("quoted");
+            if (times != null) {
+                size += 1 + (size - operandStart) * Math.max(0, Integer.parseInt(times) - 1);
+            } else if (quoted != null) {
+                operandStart = quoted.isEmpty() ? operandStart : size;
+                size += quoted.length();
+            } else if (token.group("flags") == null) {
+                switch (token.group()) {
+                    case "(" -> groupStarts.push(size);
+                    case ")" -> operandStart = groupStarts.isEmpty() ? size : groupStarts.pop();
+                    case "*", "+", "?" -> {}
+                    default -> operandStart = size;
+                }
+                size++;
+            }
+        }
+        return size;
+    }
+}
