@@ -148,6 +148,30 @@ class MigrationTest {
     }
 
     @Test
+    void aMemberThatIsBehindKeepsItsGenerationWhenTheLastStaticMemberGoesBack() {
+        modern.instanceId = "one";
+        modern.topics = List.of();
+        modern.regex = "ev.*";
+        steps(old);
+        modern.beat();
+        modern.resolve();
+        steps(old);
+        modern.beat();
+        modern.leave(-2);
+        var successor = new ClassicConsumer(host);
+        successor.instanceId = "one";
+
+        steps(successor);
+
+        assertThat(host.heartbeat(old.id, old.generation)).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(host.commitNow(GroupHost.commitRequest(old.id, old.generation, "events", 0, 42), 8))
+                .isEqualTo(ErrorCode.NONE);
+        List.of(old, successor, old, successor).forEach(MigrationTest::steps);
+        assertThat(type()).isEqualTo("classic");
+        assertThat(old.owned).hasSize(2).doesNotContainAnyElementsOf(successor.owned);
+    }
+
+    @Test
     void aClassicMemberThatDoesNotJoinAgainIsRemovedWhateverItsHeartbeats() {
         steps(old);
         for (var ms = 0; ms < 60_000; ms += 5_000) {

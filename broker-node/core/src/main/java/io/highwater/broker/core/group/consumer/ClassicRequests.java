@@ -117,7 +117,7 @@ public final class ClassicRequests {
                 .generationId(member.progress().epoch())
                 .protocolType(ClassicGroup.CONSUMER)
                 .protocolName(request.protocols().getFirst().name());
-        // A static member may have replaced the last one of the consumer protocol.
+        // It may have replaced the last member of the consumer protocol, or have been the last to catch up.
         migration.downgradeIfAllAreClassic(group, nowMs);
         group.group()
                 .log()

@@ -134,17 +134,22 @@ final class Migration {
 
     // ---- downgrade
 
+    /// A classic group has one generation, and a member with another one loses its partitions without a chance to
+    /// commit. So the downgrade waits until each member has joined at the target's epoch.
+    ///
     /// After a downgrade [ConsumerGroup#isInForce] is false, and `group` must not be used.
     void downgradeIfAllAreClassic(ConsumerGroup group, long nowMs) {
         var roster = group.roster();
         if (group.isEmpty()
                 || group.subscriptions().classicCount() < roster.size()
                 || !group.settings().migration().downgrades()
-                || !classic.hasSeats(roster.size())) {
+                || !classic.hasSeats(roster.size())
+                || roster.members().stream()
+                        .anyMatch(member -> member.progress().epoch() != roster.targetEpoch())) {
             return;
         }
         var members = roster.members().stream().map(this::asClassic).toList();
-        // The target's epoch is the generation of all members that were up to date, so they keep their partitions.
+
         classic.takeOver(group.group(), roster.targetEpoch(), members, nowMs);
     }
 
