@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.message.ApiVersionsRequest;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.io.IOException;
@@ -62,6 +63,7 @@ class ConsumerGroupsIT {
     private final List<String> twiceOwned = new ArrayList<>();
     private final List<String> read = new ArrayList<>();
     private final List<String> written = new ArrayList<>();
+    private int newcomers;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -239,6 +241,44 @@ class ConsumerGroupsIT {
         try (var client = new RawClient(cluster.port(node))) {
             client.send(ApiKey.CONSUMER_GROUP_HEARTBEAT, (short) 1, 1, request);
             return ConsumerGroupHeartbeatResponse.read(client.receive(1, (short) 1), (short) 1);
+        }
+    }
+
+    @Test
+    void onlyTheJavaClientIsHurriedWhileItWaits() throws Exception {
+        create("paced");
+        join("paced", "consumer");
+        awaitShares(6);
+        set("paced", "consumer.heartbeat.interval.ms", "5000");
+        int coordinator = describe("paced").coordinator().id();
+
+        await().atMost(PATIENCE).until(() -> intervalOfNewcomer(coordinator, "librdkafka") == 5_000);
+
+        assertThat(intervalOfNewcomer(coordinator, "apache-kafka-java")).isEqualTo(500);
+    }
+
+    /// It waits for the topics of a regular expression that the group has not seen.
+    private int intervalOfNewcomer(int node, String software) throws IOException {
+        String id = "newcomer-" + newcomers++;
+        try (var client = new RawClient(cluster.port(node))) {
+            client.send(
+                    ApiKey.API_VERSIONS,
+                    (short) 3,
+                    1,
+                    new ApiVersionsRequest().clientSoftwareName(software).clientSoftwareVersion("1"));
+            client.receive(1, (short) 0);
+            client.send(
+                    ApiKey.CONSUMER_GROUP_HEARTBEAT,
+                    (short) 1,
+                    2,
+                    new ConsumerGroupHeartbeatRequest()
+                            .groupId("paced")
+                            .memberId(id)
+                            .rebalanceTimeoutMs(60_000)
+                            .subscribedTopicRegex(id)
+                            .topicPartitions(List.of()));
+            return ConsumerGroupHeartbeatResponse.read(client.receive(2, (short) 1), (short) 1)
+                    .heartbeatIntervalMs();
         }
     }
 

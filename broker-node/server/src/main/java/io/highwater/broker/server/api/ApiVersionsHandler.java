@@ -62,6 +62,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
         if (isMisrouted(request)) {
             return CompletableFuture.completedFuture(response.errorCode(call.code(ErrorCode.REBOOTSTRAP_REQUIRED)));
         }
+        call.connection().isJavaClient().set(request.clientSoftwareName().equals("apache-kafka-java"));
         ApiKey.Listener listener =
                 controllerListeners.contains(call.connection().listener())
                         ? ApiKey.Listener.CONTROLLER

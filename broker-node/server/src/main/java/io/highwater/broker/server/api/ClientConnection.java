@@ -5,6 +5,7 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Principal;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The client: one accepted connection as the handlers see it.
 ///
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /// @param user     anonymous until a certificate or a login says otherwise
 /// @param closed   completes when it is closed, from whichever side
 /// @param memory   what it holds
+/// @param isJavaClient whether it has named itself as Apache Kafka's Java client
 public record ClientConnection(
         long id,
         Shard shard,
@@ -22,7 +24,20 @@ public record ClientConnection(
         InetAddress address,
         Principal user,
         CompletableFuture<Void> closed,
-        ConnectionMemory.Account memory) {
+        ConnectionMemory.Account memory,
+        AtomicBoolean isJavaClient) {
+    /// Of a client that has not named its software.
+    public ClientConnection(
+            long id,
+            Shard shard,
+            String listener,
+            InetAddress address,
+            Principal user,
+            CompletableFuture<Void> closed,
+            ConnectionMemory.Account memory) {
+        this(id, shard, listener, address, user, closed, memory, new AtomicBoolean());
+    }
+
     /// A connection that was just accepted.
     public ClientConnection(long id, Shard shard, String listener, InetAddress address) {
         this(
@@ -37,7 +52,7 @@ public record ClientConnection(
 
     /// The same connection with the user that it has proved to be.
     public ClientConnection as(Principal proven) {
-        return new ClientConnection(id, shard, listener, address, proven, closed, memory);
+        return new ClientConnection(id, shard, listener, address, proven, closed, memory, isJavaClient);
     }
 
     /// The client of another node, whose request has come over this connection.

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves. A refusal changes no member.
 final class Heartbeats {
-    /// librdkafka takes the interval as the timeout of its next heartbeat, which may have to wait for an append.
-    private static final int SHORTEST_INTERVAL_MS = 500;
 
     private final Surroundings around;
     private final Migration migration;
@@ -150,10 +148,7 @@ final class Heartbeats {
         var response = new ConsumerGroupHeartbeatResponse()
                 .memberId(member.id())
                 .memberEpoch(member.progress().epoch())
-                .heartbeatIntervalMs(Math.clamp(
-                        group.membership().pace(member, isWaiting, regularMs, nowMs),
-                        Math.min(SHORTEST_INTERVAL_MS, regularMs),
-                        regularMs));
+                .heartbeatIntervalMs(group.membership().pace(member, isWaiting, regularMs, nowMs));
         if (withAssignment) {
             response.assignment(new ConsumerGroupHeartbeatResponse.Assignment()
                     .topicPartitions(Partition.byTopic(

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// @param <D> what a member says about itself
 /// @param <U> what is assigned
 public final class Membership<D extends Details, U extends Comparable<U>> {
-    /// Clients pause for about as long between two requests anyway.
-    private static final int SHORTEST_INTERVAL_MS = 50;
+    /// A tenth of the usual interval.
+    private static final int SHORTEST_INTERVAL_MS = 500;
 
     /// If all members of a group wait, it gets 2,000 heartbeats a second at most.
     private static final int HEARTBEATS_PER_MS = 2;

@@ -76,24 +76,35 @@ public final class ConsumerGroupHeartbeatHandler
     private CompletionStage<ConsumerGroupHeartbeatResponse> ask(
             Call call, ConsumerGroupHeartbeatRequest request, long version) {
         return groups.ask(
-                request.groupId(),
-                call.requester(),
-                (coordinator, context, nowMs) -> {
-                    // Not before: a node that is starting knows no features yet, and clients give up at this answer.
-                    Optional<String> obstacle = groups.consumerGroups().obstacle();
-                    if (obstacle.isPresent()) {
-                        complain(call, request.groupId(), obstacle.get(), nowMs);
-                        return List.of(new GroupEffect.Reply(
-                                context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
-                    }
-                    List<GroupEffect> effects = coordinator.onConsumerGroupHeartbeat(request, context, nowMs);
-                    coordinator
-                            .regexToResolve(request.groupId(), request.memberId(), nowMs)
-                            .ifPresent(regex -> searches.start(call, request.groupId(), regex, version));
-                    return effects;
-                },
-                ConsumerGroupHeartbeatResponse.class,
-                error -> refusal(call, error, null));
+                        request.groupId(),
+                        call.requester(),
+                        (coordinator, context, nowMs) -> {
+                            // Not before: a node that is starting knows no features yet, and clients give up at this
+                            // answer.
+                            Optional<String> obstacle = groups.consumerGroups().obstacle();
+                            if (obstacle.isPresent()) {
+                                complain(call, request.groupId(), obstacle.get(), nowMs);
+                                return List.of(new GroupEffect.Reply(
+                                        context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
+                            }
+                            List<GroupEffect> effects = coordinator.onConsumerGroupHeartbeat(request, context, nowMs);
+                            coordinator
+                                    .regexToResolve(request.groupId(), request.memberId(), nowMs)
+                                    .ifPresent(regex -> searches.start(call, request.groupId(), regex, version));
+                            return effects;
+                        },
+                        ConsumerGroupHeartbeatResponse.class,
+                        error -> refusal(call, error, null))
+                .thenApply(response -> paced(call, request.groupId(), response));
+    }
+
+    /// Only the Java client is known to bear the short interval of a member that waits. librdkafka takes the interval
+    /// as the time-out of its next heartbeat, and would never hear an answer over a slow line.
+    private ConsumerGroupHeartbeatResponse paced(Call call, String groupId, ConsumerGroupHeartbeatResponse response) {
+        return response.heartbeatIntervalMs() == 0
+                        || call.connection().isJavaClient().get()
+                ? response
+                : response.heartbeatIntervalMs(groups.consumerGroups().heartbeatIntervalMs(groupId));
     }
 
     /// Clients hide the reason.

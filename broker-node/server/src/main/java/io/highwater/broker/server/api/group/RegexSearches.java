@@ -7,25 +7,34 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.ClientPattern;
 import io.highwater.broker.server.runtime.group.Groups;
 import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds the topics of consumers' regular expressions, among those that the consumer may describe. That happens in the
 /// background, and for each user one at a time, so that one user's expressions delay no other's. A search that
-/// is passed over is asked for again by the member's next heartbeat.
+/// finds its user's queue full is asked for again by the member's next heartbeat.
 ///
 /// Thread-safety: any thread.
 final class RegexSearches {
     private static final Logger LOG = LoggerFactory.getLogger(RegexSearches.class);
+    private static final int MAX_QUEUED = 64;
 
     private final Groups groups;
     private final Background background;
-    private final Set<String> busyUsers = ConcurrentHashMap.newKeySet();
+
+    /// By user; the first of each queue is under way.
+    private final Map<String, SequencedMap<Key, Runnable>> queues = new HashMap<>();
+
+    private record Key(String groupId, String regex) {}
 
     RegexSearches(Groups groups, Background background) {
         this.groups = groups;
@@ -33,16 +42,35 @@ final class RegexSearches {
     }
 
     /// @param version of the topics, from about when the call got its rights
-    void start(Call call, String groupId, String regex, long version) {
+    synchronized void start(Call call, String groupId, String regex, long version) {
         String user = call.user();
-        if (!busyUsers.add(user)) {
-            return;
+        Shard shard = call.shard();
+        Rights rights = call.rights();
+        Runnable search = () -> shard.execute(() -> run(user, shard, rights, groupId, regex, version));
+        var queue = queues.computeIfAbsent(user, _ -> new LinkedHashMap<>());
+        if (queue.size() < MAX_QUEUED
+                && queue.putIfAbsent(new Key(groupId, regex), search) == null
+                && queue.size() == 1) {
+            search.run();
         }
+    }
+
+    private synchronized void startNext(String user) {
+        var queue = Objects.requireNonNull(queues.get(user));
+        queue.pollFirstEntry();
+        if (queue.isEmpty()) {
+            queues.remove(user);
+        } else {
+            queue.firstEntry().getValue().run();
+        }
+    }
+
+    private void run(String user, Shard shard, Rights rights, String groupId, String regex, long version) {
         background
-                .compute(call.shard(), () -> search(call.rights(), regex))
+                .compute(shard, () -> search(rights, regex))
                 .thenCompose(topics -> groups.regexResolved(groupId, regex, topics, version))
                 .whenComplete((_, error) -> {
-                    busyUsers.remove(user);
+                    startNext(user);
                     if (error != null) {
                         LOG.atWarn()
                                 .addKeyValue("group", "%.250s".formatted(groupId))

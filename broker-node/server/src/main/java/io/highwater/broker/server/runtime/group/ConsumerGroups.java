@@ -51,6 +51,11 @@ public final class ConsumerGroups implements Topics {
                                 + " client.");
     }
 
+    /// The regular time between two heartbeats of a member of this group.
+    public int heartbeatIntervalMs(String groupId) {
+        return settingsOf(groupId).heartbeatIntervalMs();
+    }
+
     /// What the group has set, else what counts for this node.
     ConsumerSettings settingsOf(String groupId) {
         View now = view();
