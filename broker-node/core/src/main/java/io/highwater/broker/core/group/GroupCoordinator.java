@@ -50,6 +50,7 @@ public final class GroupCoordinator {
     private static final GroupTimer OFFSET_EXPIRY = new GroupTimer.OffsetExpiry();
 
     private final GroupSettings settings;
+    private final Topics topics;
     private final Groups groups;
     private final Outbox outbox = new Outbox();
     private final Timers timers = outbox.timers();
@@ -78,11 +79,12 @@ public final class GroupCoordinator {
             Budget memory,
             RandomGenerator random) {
         this.settings = settings;
+        this.topics = topics;
         this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
         this.classic = new ClassicProtocol(settings, random, groups, outbox);
         this.consumer = new ConsumerProtocol(consumerSettings, topics, random, groups, outbox, classic);
         this.commits = new OffsetCommits(settings, groups, outbox);
-        this.removals = new OffsetRemovals(settings, groups, outbox);
+        this.removals = new OffsetRemovals(settings, groups, outbox, topics);
     }
 
     // ---- requests
@@ -163,7 +165,7 @@ public final class GroupCoordinator {
     ///
     /// @param requireStable refuse partitions with a newer offset on its way, also in a transaction
     public OffsetFetchResponseGroup fetchOffsets(OffsetFetchRequestGroup request, boolean requireStable) {
-        return OffsetReads.fetch(groups.find(request.groupId()), request, requireStable);
+        return OffsetReads.fetch(groups.find(request.groupId()), request, requireStable, topics);
     }
 
     /// The groups in these states and of these types; an empty filter lets everything pass. Case does not matter.
@@ -196,6 +198,15 @@ public final class GroupCoordinator {
     /// take long, and depends on the member's ACLs.
     public Optional<String> regexToResolve(String groupId, String memberId, long nowMs) {
         return consumerGroup(groupId).flatMap(group -> consumer.regexToResolve(group, memberId, nowMs));
+    }
+
+    /// The topics that have offsets but do not exist: they were deleted while no coordinator ran.
+    public List<String> missingTopics() {
+        return groups.all().stream()
+                .flatMap(group -> group.offsets().all().keySet().stream())
+                .distinct()
+                .filter(name -> topics.named(name).isEmpty())
+                .toList();
     }
 
     // ---- the host's events

@@ -301,6 +301,31 @@ class OffsetsTest {
     }
 
     @Test
+    void aTopicThatWasMadeAnewUnnoticedInheritsNoOffsets() {
+        host.topics.put("events", 1);
+        var commit = GroupHost.commitRequest("", -1, "events", 0, 42);
+        commit.topics()
+                .getFirst()
+                .topicId(host.topics.named("events").orElseThrow().id());
+        host.commitNow(commit, 10);
+        assertThat(host.committed("events", 0)).isEqualTo(42);
+
+        host.topics.delete("events");
+        host.topics.put("events", 1);
+        host.restart();
+
+        assertThat(host.committed("events", 0)).isEqualTo(-1);
+        assertThat(host.coordinator
+                        .fetchOffsets(
+                                new OffsetFetchRequestGroup().groupId(GROUP).topics(null), false)
+                        .topics())
+                .isEmpty();
+        host.pass(GroupSettings.DEFAULTS.offsetsExpiryIntervalMs());
+        host.compact(false);
+        assertThat(host.log).isEmpty();
+    }
+
+    @Test
     void offsetsOfDeletedTopicsGo() {
         host.commitSimple("events", 0, 42);
         host.commitSimple("other", 0, 43);

@@ -2,15 +2,19 @@ package io.highwater.broker.core.group.offset;
 
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.Offsets;
+import io.highwater.broker.core.group.state.Topics;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
+import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopics;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Answers with the committed offsets of a group. An unknown group or partition counts as one without a commit: offset
-/// -1.
+/// -1. So does a commit in a deleted topic of the same name.
 ///
 /// Offsets are served even while the group is being deleted: they are valid until its tombstones are written, and a
 /// consumer without an offset would start from the beginning.
@@ -18,55 +22,63 @@ public final class OffsetReads {
     private static final long NO_OFFSET = -1;
     private static final Offsets NONE = Offsets.none();
 
-    private OffsetReads() {}
+    private final Offsets offsets;
+    private final Topics topics;
+    private final boolean requireStable;
 
+    private OffsetReads(Offsets offsets, Topics topics, boolean requireStable) {
+        this.offsets = offsets;
+        this.topics = topics;
+        this.requireStable = requireStable;
+    }
+
+    /// Without a look at topic ids.
     public static OffsetFetchResponseGroup fetch(
             Optional<Group> group, OffsetFetchRequestGroup request, boolean requireStable) {
+        return fetch(group, request, requireStable, Topics.NONE);
+    }
+
+    public static OffsetFetchResponseGroup fetch(
+            Optional<Group> group, OffsetFetchRequestGroup request, boolean requireStable, Topics topics) {
         var response = new OffsetFetchResponseGroup().groupId(request.groupId());
         var error = group.map(found -> found.kind().admitFetch(request.memberId(), request.memberEpoch()))
                 .orElse(ErrorCode.NONE);
         if (error != ErrorCode.NONE) {
             return response.errorCode(error.code());
         }
-        var offsets = group.map(Group::offsets).orElse(NONE);
-        return request.topics() == null
-                ? all(offsets, response, requireStable)
-                : selected(offsets, request, response, requireStable);
+        var reads = new OffsetReads(group.map(Group::offsets).orElse(NONE), topics, requireStable);
+        var wanted = request.topics();
+        response.topics()
+                .addAll(
+                        wanted == null
+                                ? reads.all()
+                                : wanted.stream().map(reads::selected).toList());
+        return response;
     }
 
-    private static OffsetFetchResponseGroup all(
-            Offsets offsets, OffsetFetchResponseGroup response, boolean requireStable) {
+    private List<OffsetFetchResponseTopics> all() {
+        var results = new ArrayList<OffsetFetchResponseTopics>();
         offsets.all().forEach((topic, partitions) -> {
             var result = new OffsetFetchResponseTopics().name(topic);
-            partitions
-                    .keySet()
-                    .forEach(partition -> result.partitions().add(read(offsets, topic, partition, requireStable)));
-            response.topics().add(result);
-        });
-        return response;
-    }
-
-    private static OffsetFetchResponseGroup selected(
-            Offsets offsets,
-            OffsetFetchRequestGroup request,
-            OffsetFetchResponseGroup response,
-            boolean requireStable) {
-        var topics = request.topics();
-        if (topics == null) {
-            return response;
-        }
-        for (var topic : topics) {
-            var result = new OffsetFetchResponseTopics().name(topic.name()).topicId(topic.topicId());
-            for (int partition : topic.partitionIndexes()) {
-                result.partitions().add(read(offsets, topic.name(), partition, requireStable));
+            partitions.forEach((partition, offset) -> {
+                if (!topics.isDeleted(offset.topicId())) {
+                    result.partitions().add(read(topic, partition));
+                }
+            });
+            if (!result.partitions().isEmpty()) {
+                results.add(result);
             }
-            response.topics().add(result);
-        }
-        return response;
+        });
+        return results;
     }
 
-    private static OffsetFetchResponsePartitions read(
-            Offsets offsets, String topic, int partition, boolean requireStable) {
+    private OffsetFetchResponseTopics selected(OffsetFetchRequestTopics topic) {
+        var result = new OffsetFetchResponseTopics().name(topic.name()).topicId(topic.topicId());
+        topic.partitionIndexes().forEach(partition -> result.partitions().add(read(topic.name(), partition)));
+        return result;
+    }
+
+    private OffsetFetchResponsePartitions read(String topic, int partition) {
         var result = new OffsetFetchResponsePartitions()
                 .partitionIndex(partition)
                 .committedOffset(NO_OFFSET)
@@ -77,6 +89,7 @@ public final class OffsetReads {
             return result.errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code());
         }
         offsets.find(topic, partition)
+                .filter(committed -> !topics.isDeleted(committed.topicId()))
                 .ifPresent(committed -> result.committedOffset(committed.offset())
                         .committedLeaderEpoch(committed.leaderEpoch())
                         .metadata(committed.metadata()));

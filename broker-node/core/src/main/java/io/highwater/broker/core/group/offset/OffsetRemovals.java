@@ -5,6 +5,7 @@ import io.highwater.broker.core.group.state.Completion;
 import io.highwater.broker.core.group.state.Effects;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.Groups;
+import io.highwater.broker.core.group.state.Topics;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -19,17 +20,25 @@ import io.highwater.broker.protocol.message.OffsetDeleteResponse.OffsetDeleteRes
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Removes offsets and groups: because a tool asks for it, or because they were not used for the retention time.
 public final class OffsetRemovals {
     private final OffsetSettings settings;
     private final Groups groups;
     private final Effects effects;
+    private final Topics topics;
 
+    /// Without a look at topic ids.
     public OffsetRemovals(OffsetSettings settings, Groups groups, Effects effects) {
+        this(settings, groups, effects, Topics.NONE);
+    }
+
+    public OffsetRemovals(OffsetSettings settings, Groups groups, Effects effects, Topics topics) {
         this.settings = settings;
         this.groups = groups;
         this.effects = effects;
+        this.topics = topics;
     }
 
     // ---- DeleteGroups
@@ -150,10 +159,11 @@ public final class OffsetRemovals {
     // ---- deleted topics
 
     /// The topics do not exist any more; neither do offsets in them.
-    public void onTopicsDeleted(List<String> topics) {
+    public void onTopicsDeleted(List<String> names) {
+        var deleted = Set.copyOf(names);
         for (var group : groups.all()) {
             var gone = group.offsets().partitions().stream()
-                    .filter(partition -> topics.contains(partition.topic()))
+                    .filter(partition -> deleted.contains(partition.topic()))
                     .toList();
             if (!gone.isEmpty() && !group.kind().isDead()) {
                 remove(group, gone, (_, _) -> {});
@@ -190,9 +200,9 @@ public final class OffsetRemovals {
                     var baseMs = group.kind().retentionBaseMs(offset.commitTimestampMs());
                     var isExpired = baseMs.isPresent()
                             && !group.kind().isSubscribedTo(topic)
-                            && !group.offsets().isUnstable(topic, partition)
                             && offset.isExpired(baseMs.getAsLong(), nowMs, settings.offsetsRetentionMs());
-                    if (isExpired) {
+                    if ((isExpired || topics.isDeleted(offset.topicId()))
+                            && !group.offsets().isUnstable(topic, partition)) {
                         expired.add(new TopicPartition(topic, partition));
                     }
                 }));

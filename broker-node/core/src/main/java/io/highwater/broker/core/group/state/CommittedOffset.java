@@ -10,7 +10,7 @@ import io.highwater.broker.protocol.coordinator.OffsetCommitValue;
 /// @param metadata          the client's note, may be empty
 /// @param commitTimestampMs when the commit arrived
 /// @param expireTimestampMs when it expires if an old client has set that, -1 for the coordinator's own retention
-/// @param topicId           id of the topic, zero when the client named it
+/// @param topicId           id of the topic, zero in records of older versions
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, Uuid topicId) {
 

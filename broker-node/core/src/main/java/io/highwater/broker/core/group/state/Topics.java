@@ -21,11 +21,21 @@ public interface Topics {
         public long version() {
             return 0;
         }
+
+        @Override
+        public boolean isDeleted(Uuid id) {
+            return false;
+        }
     };
 
     Optional<Topic> named(String name);
 
     Optional<Topic> withId(Uuid id);
+
+    /// Whether the topic that once had this id is gone. False for zero, which stands for an id that is not known.
+    default boolean isDeleted(Uuid id) {
+        return !id.equals(Uuid.ZERO) && withId(id).isEmpty();
+    }
 
     /// Not negative. It changes when a topic comes, goes or gets more partitions, and when ACLs change. It is asked at
     /// every heartbeat.

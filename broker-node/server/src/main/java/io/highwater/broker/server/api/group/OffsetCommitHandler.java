@@ -4,6 +4,7 @@ import static io.highwater.broker.core.controller.security.AclOperation.READ;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
+import io.highwater.broker.core.controller.TopicImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
@@ -17,6 +18,7 @@ import io.highwater.broker.server.runtime.group.Groups;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -71,7 +73,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
         if (request.topics().isEmpty() && !refused.isEmpty()) {
             return CompletableFuture.completedFuture(merge(new OffsetCommitResponse(), refused));
         }
-        return commit.get().thenApply(response -> merge(byId ? identified(response, named) : response, refused));
+        return commit.get().thenApply(response -> merge(response, refused));
     }
 
     /// Translates ids into names, which is what coordinators know topics by.
@@ -92,14 +94,6 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
         return named;
     }
 
-    private static OffsetCommitResponse identified(
-            OffsetCommitResponse response, List<OffsetCommitRequest.OffsetCommitRequestTopic> asked) {
-        var ids = new HashMap<String, Uuid>();
-        asked.forEach(topic -> ids.put(topic.name(), topic.topicId()));
-        response.topics().forEach(topic -> topic.topicId(ids.getOrDefault(topic.name(), Uuid.ZERO)));
-        return response;
-    }
-
     private List<OffsetCommitRequest.OffsetCommitRequestTopic> known(
             Call call,
             List<OffsetCommitRequest.OffsetCommitRequestTopic> topics,
@@ -108,7 +102,12 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : topics) {
             boolean isAllowed = call.may(READ, TOPIC, topic.name());
             ErrorCode error = isAllowed ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-            int count = isAllowed ? metadata.partitionCount(topic.name()) : 0;
+            Optional<TopicImage> found = metadata.image().topic(topic.name()).filter(_ -> isAllowed);
+            if (topic.topicId().equals(Uuid.ZERO)) {
+                // An offset belongs to this topic, and not to a later one of its name.
+                found.ifPresent(current -> topic.topicId(current.id()));
+            }
+            int count = found.map(current -> current.partitions().size()).orElse(0);
             var unknown = new OffsetCommitResponse.OffsetCommitResponseTopic()
                     .name(topic.name())
                     .topicId(topic.topicId());

@@ -14,6 +14,7 @@ import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.coordinator.Host;
 import io.highwater.broker.server.runtime.coordinator.LogReplay;
 import io.highwater.broker.server.runtime.coordinator.OwnerHeader;
@@ -38,11 +39,13 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: none; owned by the shard of its partition.
 final class GroupHost implements Host {
     private static final Logger LOG = LoggerFactory.getLogger(GroupHost.class);
+    private static final long METADATA_POLL_MS = 5;
 
     private final Partition partition;
     private final GroupCoordinator coordinator;
     private final Shard shard;
     private final Background background;
+    private final ClusterMetadata metadata;
     private final TransactionGate transactions;
     private final long clockOffsetMs;
     private final Map<Long, CompletableFuture<Message>> owed = new HashMap<>();
@@ -62,11 +65,12 @@ final class GroupHost implements Host {
         RESIGNED
     }
 
-    GroupHost(Partition partition, GroupCoordinator coordinator, Background background) {
+    GroupHost(Partition partition, GroupCoordinator coordinator, Background background, ClusterMetadata metadata) {
         this.partition = partition;
         this.coordinator = coordinator;
         this.shard = partition.shard();
         this.background = background;
+        this.metadata = metadata;
         this.transactions = partition.leading().orElseThrow().transactions();
         this.clockOffsetMs = shard.nowMs() - shard.monotonicMs();
     }
@@ -146,11 +150,21 @@ final class GroupHost implements Host {
         batch.marker().ifPresent(marker -> coordinator.onTransactionEnded(batch.producerId(), marker.commits()));
     }
 
+    /// A partition leads a moment before the node publishes the metadata that says so. Older metadata may lack topics,
+    /// whose offsets would look like those of deleted ones.
     private void loaded() {
-        if (state == State.LOADING) {
-            state = State.ACTIVE;
-            carryOut(coordinator.onLoaded(nowMs()));
+        if (state != State.LOADING) {
+            return;
         }
+        if (metadata.partition(partition.id())
+                .filter(known -> known.leaderEpoch() >= partition.leaderEpoch())
+                .isEmpty()) {
+            shard.schedule(METADATA_POLL_MS, this::loaded);
+            return;
+        }
+        state = State.ACTIVE;
+        carryOut(coordinator.onLoaded(nowMs()));
+        topicsDeleted(coordinator.missingTopics());
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class Groups {
                 partition -> new GroupHost(
                         partition,
                         new GroupCoordinator(settings, consumerGroups::settingsOf, consumerGroups, memory, random),
-                        background));
+                        background,
+                        metadata));
     }
 
     public Coordinators<?> coordinators() {
