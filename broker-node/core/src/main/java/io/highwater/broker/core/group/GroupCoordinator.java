@@ -1,5 +1,6 @@
 package io.highwater.broker.core.group;
 
+import io.highwater.broker.core.WallClock;
 import io.highwater.broker.core.group.classic.ClassicGroup;
 import io.highwater.broker.core.group.classic.ClassicProtocol;
 import io.highwater.broker.core.group.consumer.ConsumerGroup;
@@ -52,8 +53,8 @@ public final class GroupCoordinator {
     private final GroupSettings settings;
     private final Topics topics;
     private final Groups groups;
-    private final Outbox outbox = new Outbox();
-    private final Timers timers = outbox.timers();
+    private final Outbox outbox;
+    private final Timers timers;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
     private final OffsetCommits commits;
@@ -69,6 +70,16 @@ public final class GroupCoordinator {
         this(settings, _ -> ConsumerSettings.DEFAULTS, Topics.NONE, memory, random);
     }
 
+    /// For a host whose `nowMs` is the time of day.
+    public GroupCoordinator(
+            GroupSettings settings,
+            Function<String, ConsumerSettings> consumerSettings,
+            Topics topics,
+            Budget memory,
+            RandomGenerator random) {
+        this(settings, consumerSettings, topics, memory, random, WallClock.NEVER_SET);
+    }
+
     /// @param consumerSettings those that count for a consumer group now, by its id
     /// @param memory           for groups, members and offsets; what does not fit gets `COORDINATOR_NOT_AVAILABLE`
     /// @param random           source of the random part of member ids
@@ -77,8 +88,11 @@ public final class GroupCoordinator {
             Function<String, ConsumerSettings> consumerSettings,
             Topics topics,
             Budget memory,
-            RandomGenerator random) {
+            RandomGenerator random,
+            WallClock clock) {
         this.settings = settings;
+        this.outbox = new Outbox(clock);
+        this.timers = outbox.timers();
         this.topics = topics;
         this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
         this.classic = new ClassicProtocol(settings, random, groups, outbox);
@@ -242,7 +256,7 @@ public final class GroupCoordinator {
             case GroupTimer.SyncDeadline(String groupId) ->
                 groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onSyncDeadline(group, nowMs));
             case GroupTimer.OffsetExpiry() -> {
-                removals.expire(nowMs);
+                removals.expire(outbox.timestampMs(nowMs));
                 timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
             }
         }

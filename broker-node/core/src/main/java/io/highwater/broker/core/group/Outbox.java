@@ -1,6 +1,7 @@
 package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.InvariantViolation;
+import io.highwater.broker.core.WallClock;
 import io.highwater.broker.core.group.state.Completion;
 import io.highwater.broker.core.group.state.Deadline;
 import io.highwater.broker.core.group.state.Effects;
@@ -18,8 +19,18 @@ import java.util.Map;
 final class Outbox implements Effects {
     private final Map<Long, Completion> inFlight = new LinkedHashMap<>();
     private final Timers timers = new Timers(this::add);
+    private final WallClock clock;
     private List<GroupEffect> effects = new ArrayList<>();
     private long nextAppendId;
+
+    Outbox(WallClock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public long timestampMs(long nowMs) {
+        return clock.timestampMs(nowMs);
+    }
 
     @Override
     public void reply(long token, Message response) {

@@ -37,6 +37,10 @@ final class Transaction {
     private long startMs = NONE;
     private long updateMs;
 
+    /// Until when the ongoing transaction may run. Unlike the times above it is monotonic: a clock that is set must
+    /// neither abort a transaction nor prolong it.
+    private long deadlineMs;
+
     /// The producer ids before and after the epochs of one have run out.
     private long previousProducerId = NONE;
 
@@ -53,15 +57,16 @@ final class Transaction {
     }
 
     /// As the log has it. Times from a clock that was ahead count from now, or they would delay the time-outs.
-    Transaction(String id, String owner, TransactionLogValue value, long nowMs) {
+    Transaction(String id, String owner, TransactionLogValue value, long nowMs, long timestampMs) {
         this.id = id;
         this.owner = owner;
         producer = new ProducerIdAndEpoch(value.producerId(), value.producerEpoch());
         state = TransactionState.of(value.transactionStatus());
         version = TransactionVersion.of(value.clientTransactionVersion());
         timeoutMs = value.transactionTimeoutMs();
-        startMs = Math.min(nowMs, value.transactionStartTimestampMs());
-        updateMs = Math.min(nowMs, value.transactionLastUpdateTimestampMs());
+        startMs = Math.min(timestampMs, value.transactionStartTimestampMs());
+        updateMs = Math.min(timestampMs, value.transactionLastUpdateTimestampMs());
+        deadlineMs = nowMs + timeoutMs - (timestampMs - startMs);
         previousProducerId = value.previousProducerId();
         nextProducerId = value.nextProducerId();
         var topics = value.transactionPartitions();
@@ -126,19 +131,20 @@ final class Transaction {
         startMs = NONE;
     }
 
-    void add(Collection<TopicPartition> added, TransactionVersion spoken, long nowMs) {
+    void add(Collection<TopicPartition> added, TransactionVersion spoken, long nowMs, long timestampMs) {
         if (state != TransactionState.ONGOING) {
             state = TransactionState.ONGOING;
             partitions = new LinkedHashSet<>();
-            startMs = nowMs;
+            startMs = timestampMs;
+            deadlineMs = nowMs + timeoutMs;
         }
         version = spoken;
         partitions.addAll(added);
     }
 
-    void prepare(boolean commits, TransactionVersion spoken, long freshProducerId, long nowMs) {
+    void prepare(boolean commits, TransactionVersion spoken, long freshProducerId, long timestampMs) {
         if (state != TransactionState.ONGOING) {
-            startMs = nowMs;
+            startMs = timestampMs;
         }
         state = commits ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
         version = spoken;
@@ -150,12 +156,12 @@ final class Transaction {
     }
 
     /// Aborts with a higher epoch in either protocol, so that the markers stop a producer that still writes.
-    void fence(TransactionVersion ofCluster, long freshProducerId, long nowMs) {
+    void fence(TransactionVersion ofCluster, long freshProducerId, long timestampMs) {
         if (ofCluster == TransactionVersion.V1) {
             previousEpoch = NONE;
             producer = bumped();
         }
-        prepare(false, ofCluster, freshProducerId, nowMs);
+        prepare(false, ofCluster, freshProducerId, timestampMs);
     }
 
     void complete() {
@@ -168,8 +174,8 @@ final class Transaction {
         }
     }
 
-    void touch(long nowMs) {
-        updateMs = nowMs;
+    void touch(long timestampMs) {
+        updateMs = timestampMs;
     }
 
     private ProducerIdAndEpoch bumped() {
@@ -246,7 +252,7 @@ final class Transaction {
     }
 
     boolean hasTimedOut(long nowMs) {
-        return state == TransactionState.ONGOING && nowMs > startMs + timeoutMs;
+        return state == TransactionState.ONGOING && nowMs > deadlineMs;
     }
 
     boolean isIdleSince(long ms) {

@@ -1,6 +1,7 @@
 package io.highwater.broker.core.transaction;
 
 import io.highwater.broker.core.InvariantViolation;
+import io.highwater.broker.core.WallClock;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.ErrorCode;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// Source: KIP-98, KIP-360 (a producer bumps its own epoch), KIP-588 (fenced or timed out), KIP-890.
 public final class TransactionCoordinator {
     private final TransactionSettings settings;
+    private final WallClock clock;
     private final TransactionTable table;
     private final List<TransactionEffects.Ending> endings = new ArrayList<>();
 
@@ -39,12 +41,18 @@ public final class TransactionCoordinator {
         this(settings, Usage.UNWATCHED, Usage.UNWATCHED);
     }
 
+    /// For a host whose `nowMs` is the time of day.
+    public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions) {
+        this(settings, ids, partitions, WallClock.NEVER_SET);
+    }
+
     /// @param ids        hears of the memory of the ids
     /// @param partitions hears of the memory of open transactions
-    public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions) {
+    public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions, WallClock clock) {
         this.settings = settings;
-        this.table =
-                new TransactionTable(new Budget(settings.maxBytes(), ids), new Budget(settings.maxBytes(), partitions));
+        this.clock = clock;
+        this.table = new TransactionTable(
+                new Budget(settings.maxBytes(), ids), new Budget(settings.maxBytes(), partitions), clock);
     }
 
     /// Whether the next epoch of this transactional id needs [Context#freshProducerId].
@@ -113,7 +121,8 @@ public final class TransactionCoordinator {
         table.change(
                 transaction,
                 context.nowMs(),
-                () -> transaction.fence(context.version(), context.freshProducerId(), context.nowMs()));
+                () -> transaction.fence(
+                        context.version(), context.freshProducerId(), clock.timestampMs(context.nowMs())));
         askForMarkers(transaction);
     }
 
@@ -141,7 +150,7 @@ public final class TransactionCoordinator {
         if (!table.mayGrow(transaction)) {
             return ErrorCode.CONCURRENT_TRANSACTIONS;
         }
-        table.change(transaction, nowMs, () -> transaction.add(partitions, version, nowMs));
+        table.change(transaction, nowMs, () -> transaction.add(partitions, version, nowMs, clock.timestampMs(nowMs)));
         return ErrorCode.NONE;
     }
 
@@ -190,7 +199,8 @@ public final class TransactionCoordinator {
         table.change(
                 transaction,
                 context.nowMs(),
-                () -> transaction.prepare(commits, version, context.freshProducerId(), context.nowMs()));
+                () -> transaction.prepare(
+                        commits, version, context.freshProducerId(), clock.timestampMs(context.nowMs())));
         askForMarkers(transaction);
         return Grant.of(transaction.nextProducer());
     }
@@ -239,7 +249,7 @@ public final class TransactionCoordinator {
 
     /// Forgets the ids that have not been used for [TransactionSettings#idExpirationMs].
     public void expireIds(long nowMs) {
-        table.forgetIdleSince(nowMs - settings.idExpirationMs());
+        table.forgetIdleSince(clock.timestampMs(nowMs) - settings.idExpirationMs());
     }
 
     // ---- reads
@@ -263,8 +273,9 @@ public final class TransactionCoordinator {
     ///
     /// @param runningForMs only ids whose last transaction began longer ago; negative for all
     public Stream<ListTransactionsResponse.TransactionState> stream(long runningForMs, long nowMs) {
+        var timestampMs = clock.timestampMs(nowMs);
         return table.all(known -> Optional.of(known)
-                        .filter(_ -> runningForMs < 0 || nowMs - known.startMs() > runningForMs)
+                        .filter(_ -> runningForMs < 0 || timestampMs - known.startMs() > runningForMs)
                         .map(Transaction::listed))
                 .flatMap(Optional::stream);
     }

@@ -1,5 +1,6 @@
 package io.highwater.broker.core.transaction;
 
+import io.highwater.broker.core.WallClock;
 import io.highwater.broker.core.limit.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ final class TransactionTable {
 
     private final Budget ids;
     private final Budget partitions;
+    private final WallClock clock;
     private final Map<String, Transaction> open = new LinkedHashMap<>();
 
     /// In the order of their last change.
@@ -35,9 +37,10 @@ final class TransactionTable {
 
     /// @param ids        for all ids
     /// @param partitions for what open transactions take beside
-    TransactionTable(Budget ids, Budget partitions) {
+    TransactionTable(Budget ids, Budget partitions, WallClock clock) {
         this.ids = ids;
         this.partitions = partitions;
+        this.clock = clock;
         this.idle = new IdleTransactions(ids);
     }
 
@@ -62,7 +65,7 @@ final class TransactionTable {
         remove(record.transactionalId());
         var value = record.value();
         if (value != null) {
-            put(new Transaction(record.transactionalId(), record.owner(), value, nowMs));
+            put(new Transaction(record.transactionalId(), record.owner(), value, nowMs, clock.timestampMs(nowMs)));
         }
     }
 
@@ -70,7 +73,7 @@ final class TransactionTable {
     void change(Transaction transaction, long nowMs, Runnable transition) {
         remove(transaction.id());
         transition.run();
-        transaction.touch(nowMs);
+        transaction.touch(clock.timestampMs(nowMs));
         put(transaction);
         unwritten.add(transaction.record());
     }

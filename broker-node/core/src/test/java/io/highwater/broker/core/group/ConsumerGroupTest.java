@@ -369,6 +369,22 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aCorrectedClockEndsNoSessionAndDatesWhatComesAfterIt() {
+        first.beat();
+        host.clockAheadMs = 2 * GroupSettings.DEFAULTS.offsetsRetentionMs();
+        host.pass(5_000);
+        assertThat(commit("first", 2, 0, 9)).isEqualTo(ErrorCode.NONE);
+        first.leave(-1);
+
+        host.nowMs += host.clockAheadMs;
+        host.clockAheadMs = 0;
+        host.restart();
+        host.pass(GroupSettings.DEFAULTS.offsetsExpiryIntervalMs());
+
+        assertThat(host.committed("events", 0)).isEqualTo(42);
+    }
+
+    @Test
     void onlyAnEmptyGroupIsDeletedAndOnlyOffsetsThatNoMemberReads() {
         first.beat();
         commit("first", 2, 0, 9);

@@ -48,6 +48,7 @@ final class GroupHost {
 
     GroupCoordinator coordinator;
     long nowMs = 1_000_000;
+    long clockAheadMs;
     final List<GroupRecord> log = new ArrayList<>();
     final Deque<GroupEffect.Append> pendingAppends = new ArrayDeque<>();
     final Map<Long, Message> replies = new HashMap<>();
@@ -67,13 +68,15 @@ final class GroupHost {
 
     GroupHost(GroupSettings settings) {
         this.settings = settings;
-        this.coordinator = new GroupCoordinator(settings, _ -> consumerSettings, topics, memory, new Random(42));
+        this.coordinator = new GroupCoordinator(
+                settings, _ -> consumerSettings, topics, memory, new Random(42), now -> now + clockAheadMs);
         run(coordinator.onLoaded(nowMs));
     }
 
     /// A new coordinator over the same log, as after a restart.
     void restart() {
-        coordinator = new GroupCoordinator(settings, _ -> consumerSettings, topics, memory, new Random(42 + nextToken));
+        coordinator = new GroupCoordinator(
+                settings, _ -> consumerSettings, topics, memory, new Random(42 + nextToken), now -> now + clockAheadMs);
         timers.clear();
         pendingAppends.clear();
         log.forEach(record -> coordinator.replay(readBack(record)));

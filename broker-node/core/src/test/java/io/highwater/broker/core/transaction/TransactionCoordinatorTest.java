@@ -2,6 +2,7 @@ package io.highwater.broker.core.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What takes too long to bring about with a client: the last epoch, expiry, full tables.
 class TransactionCoordinatorTest {
@@ -24,9 +26,10 @@ class TransactionCoordinatorTest {
     private static final int TIMEOUT_MS = 1_000;
 
     private final List<TransactionRecord> log = new ArrayList<>();
-    private TransactionCoordinator coordinator = new TransactionCoordinator(SETTINGS);
+    private TransactionCoordinator coordinator = newCoordinator();
     private TransactionVersion version = TransactionVersion.V2;
     private long nowMs;
+    private long clockAheadMs;
     private long producerIds;
 
     @Test
@@ -60,6 +63,27 @@ class TransactionCoordinatorTest {
                 .containsExactly(new Marker(new ProducerIdAndEpoch(last.id(), Short.MAX_VALUE), false, version));
         assertThat(commit(last).error()).isNotEqualTo(ErrorCode.NONE);
         assertThat(init("id").producer().id()).isGreaterThan(last.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000_000, -1_000_000})
+    void aClockThatIsSetMovesStoredTimesAndNoDeadline(long stepMs) {
+        clockAheadMs = 5_000_000;
+        add("before", init("before").producer());
+        clockAheadMs += stepMs;
+        assertThat(coordinator.timedOut(TIMEOUT_MS)).isEmpty();
+        assertThat(coordinator.timedOut(TIMEOUT_MS + 1)).containsExactly("before");
+
+        init("idle");
+        add("after", init("after").producer());
+        failOver();
+        coordinator.expireIds(nowMs);
+
+        assertThat(ids()).contains("idle");
+        assertThat(coordinator.describe("after").orElseThrow().transactionStartTimeMs())
+                .isEqualTo(clockAheadMs);
+        assertThat(coordinator.timedOut(TIMEOUT_MS)).doesNotContain("after");
+        assertThat(coordinator.timedOut(TIMEOUT_MS + 1)).contains("after");
     }
 
     @Test
@@ -158,6 +182,10 @@ class TransactionCoordinatorTest {
         assertThat(add("other", other)).isEqualTo(ErrorCode.NONE);
     }
 
+    private TransactionCoordinator newCoordinator() {
+        return new TransactionCoordinator(SETTINGS, Usage.UNWATCHED, Usage.UNWATCHED, now -> now + clockAheadMs);
+    }
+
     private Grant init(String user, String id) {
         return coordinator.initProducerId(id, user, ProducerIdAndEpoch.NONE, TIMEOUT_MS, context());
     }
@@ -202,7 +230,7 @@ class TransactionCoordinatorTest {
     /// The records are committed, no marker is written.
     private void failOver() {
         log.addAll(coordinator.takeEffects().records());
-        coordinator = new TransactionCoordinator(SETTINGS);
+        coordinator = newCoordinator();
         for (var record : log) {
             var value = record.value() == null ? null : Unpooled.wrappedBuffer(record.valueBytes());
             var read = TransactionRecord.read(Unpooled.wrappedBuffer(record.keyBytes()), value)

@@ -11,6 +11,7 @@ import io.highwater.broker.core.group.state.Entry;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.GroupKind;
 import io.highwater.broker.core.group.state.GroupLog;
+import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.highwater.broker.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
@@ -59,7 +60,7 @@ public final class ClassicGroup implements GroupKind {
     public ClassicGroup(Group group, Effects effects, long nowMs) {
         this.group = group;
         this.effects = effects;
-        this.stateSinceMs = nowMs;
+        this.stateSinceMs = nowMs == Groups.UNKNOWN_TIME ? nowMs : effects.timestampMs(nowMs);
     }
 
     // ---- memory
@@ -102,7 +103,7 @@ public final class ClassicGroup implements GroupKind {
         return state;
     }
 
-    /// When the group came into its state, -1 when that was not recorded.
+    /// When the group came into its state by the wall clock, -1 when that was not recorded.
     long stateSinceMs() {
         return stateSinceMs;
     }
@@ -110,7 +111,7 @@ public final class ClassicGroup implements GroupKind {
     void become(GroupState newState, long nowMs) {
         membersChanged();
         state = newState;
-        stateSinceMs = nowMs;
+        stateSinceMs = effects.timestampMs(nowMs);
     }
 
     /// Replaces what is known in the current state without leaving it.
@@ -494,15 +495,15 @@ public final class ClassicGroup implements GroupKind {
         return state instanceof Stable;
     }
 
-    /// For an empty group, that is when its last member left. For simple consumers, and for topics that an active group
-    /// does not read, it is the time of the commit.
+    /// For an empty group, that is when its last member left, unless the commit came later. For simple consumers, and
+    /// for topics that an active group does not read, it is the time of the commit.
     @Override
     public OptionalLong retentionBaseMs(long commitTimestampMs) {
         if (protocolType == null) {
             return OptionalLong.of(commitTimestampMs);
         }
         if (isEmpty()) {
-            return OptionalLong.of(stateSinceMs < 0 ? commitTimestampMs : stateSinceMs);
+            return OptionalLong.of(Math.max(commitTimestampMs, stateSinceMs));
         }
         return subscribedTopics != null && isAtWork() ? OptionalLong.of(commitTimestampMs) : OptionalLong.empty();
     }

@@ -136,7 +136,7 @@ public final class ClassicProtocol {
                 ClassicGroup.CONSUMER,
                 classic.selectProtocol(),
                 consumers.getFirst().id(),
-                nowMs);
+                effects.timestampMs(nowMs));
         classic.restored();
         group.convert(classic);
         group.log().put(ClassicRecords.metadata(classic, classic.assignments()));

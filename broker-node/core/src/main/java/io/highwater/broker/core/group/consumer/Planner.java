@@ -105,8 +105,8 @@ final class Planner {
     }
 
     private boolean isDue(ConsumerSettings settings, long nowMs) {
-        // Negative if another coordinator's clock was ahead.
-        var sinceMs = nowMs - roster.assignedAtMs();
+        // Negative if the clock was set back, or another coordinator's was ahead.
+        var sinceMs = around.effects().timestampMs(nowMs) - roster.assignedAtMs();
         return sinceMs >= settings.assignmentIntervalMs()
                 || sinceMs < 0
                 || roster.targets().isEmpty();
@@ -175,7 +175,8 @@ final class Planner {
         }
         subscriptions.setResolution(regex, after);
         if (before.isEmpty() || !before.get().topics().equals(after.topics())) {
-            group.log().put(records.regex(regex, after.topics(), nowMs));
+            group.log()
+                    .put(records.regex(regex, after.topics(), around.effects().timestampMs(nowMs)));
             raiseEpoch(nowMs);
         }
     }

@@ -149,8 +149,8 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
                 setTarget(memberId, target);
             }
         });
-        roster.setTargetEpoch(roster.epoch(), nowMs);
-        group.log().put(records.targetEpoch(roster.epoch(), nowMs));
+        roster.setTargetEpoch(roster.epoch(), effects.timestampMs(nowMs));
+        group.log().put(records.targetEpoch(roster.epoch(), roster.assignedAtMs()));
     }
 
     /// Takes a member one step nearer to its target. What it must give up is due within its rebalance timeout.

@@ -59,7 +59,7 @@ public final class Roster<D extends Details, U extends Comparable<U>> {
         return targetEpoch;
     }
 
-    /// When the target was computed, or the last member left; 0 when that is not known.
+    /// When the target was computed, or the last member left, by the wall clock; 0 when that is not known.
     public long assignedAtMs() {
         return assignedAtMs;
     }

@@ -60,7 +60,7 @@ public final class OffsetCommits {
                 ? ErrorCode.COORDINATOR_NOT_AVAILABLE
                 : group.kind().admitCommit(request, isTransactional, caller.version(), nowMs);
         if (error == ErrorCode.NONE) {
-            commit(group, request, producer, caller, nowMs);
+            commit(group, request, producer, caller, effects.timestampMs(nowMs));
         } else {
             effects.reply(caller.token(), refusal(request, error));
         }
@@ -72,7 +72,7 @@ public final class OffsetCommits {
     }
 
     private void commit(
-            Group group, OffsetCommitRequest request, ProducerIdAndEpoch producer, Caller caller, long nowMs) {
+            Group group, OffsetCommitRequest request, ProducerIdAndEpoch producer, Caller caller, long timestampMs) {
         var newest = new LinkedHashMap<TopicPartition, Commit>();
         var response = new OffsetCommitResponse();
         for (var topic : request.topics()) {
@@ -80,7 +80,7 @@ public final class OffsetCommits {
             for (var partition : topic.partitions()) {
                 var error = isTooLong(partition) ? ErrorCode.OFFSET_METADATA_TOO_LARGE : ErrorCode.NONE;
                 if (error == ErrorCode.NONE) {
-                    var commit = Commit.of(request, topic, partition, nowMs);
+                    var commit = Commit.of(request, topic, partition, timestampMs);
                     newest.put(commit.partition(), commit);
                 }
                 result.partitions().add(partitionResult(partition, error));
@@ -153,14 +153,14 @@ public final class OffsetCommits {
                 OffsetCommitRequest request,
                 OffsetCommitRequestTopic topic,
                 OffsetCommitRequestPartition partition,
-                long nowMs) {
+                long timestampMs) {
             var metadata = partition.committedMetadata();
             var offset = new CommittedOffset(
                     partition.committedOffset(),
                     partition.committedLeaderEpoch(),
                     metadata == null ? "" : metadata,
-                    nowMs,
-                    request.retentionTimeMs() < 0 ? NO_EXPIRY : nowMs + request.retentionTimeMs(),
+                    timestampMs,
+                    request.retentionTimeMs() < 0 ? NO_EXPIRY : timestampMs + request.retentionTimeMs(),
                     topic.topicId());
             return new Commit(new TopicPartition(topic.name(), partition.partitionIndex()), offset);
         }

@@ -173,6 +173,7 @@ public final class OffsetRemovals {
 
     // ---- expiry
 
+    /// @param nowMs by the wall clock
     public void expire(long nowMs) {
         for (var group : groups.all()) {
             group.log().retry();

@@ -18,4 +18,9 @@ public interface Effects {
     void schedule(Deadline deadline, long atMs);
 
     void cancel(Deadline deadline);
+
+    /// The time for records and retention; see [io.highwater.broker.core.WallClock].
+    default long timestampMs(long nowMs) {
+        return nowMs;
+    }
 }

@@ -47,7 +47,7 @@ final class GroupHost implements Host {
     private final Background background;
     private final ClusterMetadata metadata;
     private final TransactionGate transactions;
-    private final long clockOffsetMs;
+
     private final Map<Long, CompletableFuture<Message>> owed = new HashMap<>();
     private final Map<GroupTimer, Shard.Timer> timers = new HashMap<>();
     private final ArrayDeque<GroupEffect> effects = new ArrayDeque<>();
@@ -72,7 +72,6 @@ final class GroupHost implements Host {
         this.background = background;
         this.metadata = metadata;
         this.transactions = partition.leading().orElseThrow().transactions();
-        this.clockOffsetMs = shard.nowMs() - shard.monotonicMs();
     }
 
     @Override
@@ -96,7 +95,7 @@ final class GroupHost implements Host {
                 coordinator,
                 new RequestContext(
                         token, requester.version(), requester.clientId(), requester.clientHost(), requester.user()),
-                nowMs()));
+                shard.monotonicMs()));
         return answer;
     }
 
@@ -163,7 +162,7 @@ final class GroupHost implements Host {
             return;
         }
         state = State.ACTIVE;
-        carryOut(coordinator.onLoaded(nowMs()));
+        carryOut(coordinator.onLoaded(shard.monotonicMs()));
         topicsDeleted(coordinator.missingTopics());
     }
 
@@ -171,19 +170,19 @@ final class GroupHost implements Host {
     public void resign() {
         if (state != State.RESIGNED) {
             state = State.RESIGNED;
-            carryOut(coordinator.onResigned(nowMs()));
+            carryOut(coordinator.onResigned(shard.monotonicMs()));
             timers.values().forEach(Shard.Timer::cancel);
             timers.clear();
         }
     }
 
     void regexResolved(String groupId, String regex, List<String> topics, long version) {
-        carryOut(coordinator.onRegexResolved(groupId, regex, topics, version, nowMs()));
+        carryOut(coordinator.onRegexResolved(groupId, regex, topics, version, shard.monotonicMs()));
     }
 
     void topicsDeleted(List<String> topics) {
         if (state == State.ACTIVE) {
-            carryOut(coordinator.onTopicsDeleted(topics, nowMs()));
+            carryOut(coordinator.onTopicsDeleted(topics, shard.monotonicMs()));
         }
     }
 
@@ -230,8 +229,8 @@ final class GroupHost implements Host {
         }
         carryOut(
                 error == ErrorCode.NONE
-                        ? coordinator.onAppended(appendId, nowMs())
-                        : coordinator.onAppendFailed(appendId, error, nowMs()));
+                        ? coordinator.onAppended(appendId, shard.monotonicMs())
+                        : coordinator.onAppendFailed(appendId, error, shard.monotonicMs()));
     }
 
     private ByteBuf batch(List<GroupRecord> records, ProducerIdAndEpoch producer) {
@@ -242,7 +241,7 @@ final class GroupHost implements Host {
         for (GroupRecord record : records) {
             OwnerHeader.append(
                     builder,
-                    nowMs(),
+                    shard.nowMs(),
                     GroupRecordCodec.keyBytes(record),
                     GroupRecordCodec.valueBytes(record),
                     record.owner());
@@ -250,18 +249,12 @@ final class GroupHost implements Host {
         return builder.build(ByteBufAllocator.DEFAULT);
     }
 
-    /// The time of day when the coordinator was made, plus what has passed since. A clock that is set back would hold
-    /// up rebalances and sessions for as long.
-    private long nowMs() {
-        return clockOffsetMs + shard.monotonicMs();
-    }
-
     private void schedule(GroupTimer timer, long atMs) {
         cancel(timer);
-        timers.put(timer, shard.schedule(atMs - nowMs(), () -> {
+        timers.put(timer, shard.schedule(atMs - shard.monotonicMs(), () -> {
             timers.remove(timer);
             if (state == State.ACTIVE) {
-                carryOut(coordinator.onTimer(timer, nowMs()));
+                carryOut(coordinator.onTimer(timer, shard.monotonicMs()));
             }
         }));
     }

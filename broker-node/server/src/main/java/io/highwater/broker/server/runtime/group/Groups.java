@@ -48,7 +48,13 @@ public final class Groups {
                 metadata,
                 partition -> new GroupHost(
                         partition,
-                        new GroupCoordinator(settings, consumerGroups::settingsOf, consumerGroups, memory, random),
+                        new GroupCoordinator(
+                                settings,
+                                consumerGroups::settingsOf,
+                                consumerGroups,
+                                memory,
+                                random,
+                                _ -> partition.shard().nowMs()),
                         background,
                         metadata));
     }

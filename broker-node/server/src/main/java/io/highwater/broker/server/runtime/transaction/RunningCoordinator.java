@@ -42,7 +42,7 @@ final class RunningCoordinator {
     private final TransactionCoordinator coordinator;
     private final World world;
     private final Runnable onFailure;
-    private final long clockOffsetMs;
+
     private final Markers.Sender sender;
 
     /// Requests that wait for the end of a transaction, by its transactional id.
@@ -79,7 +79,7 @@ final class RunningCoordinator {
         this.coordinator = coordinator;
         this.world = world;
         this.onFailure = onFailure;
-        this.clockOffsetMs = shard.nowMs() - shard.monotonicMs();
+
         this.sender = new Markers.Sender(
                 partition.id(), partition.leaderEpoch(), shard, () -> !stopped && partition.isInUse());
     }
@@ -111,7 +111,8 @@ final class RunningCoordinator {
         }
         T answer = decision.make(
                 coordinator,
-                new TransactionCoordinator.Context(nowMs(), world.version().get(), freshProducerId));
+                new TransactionCoordinator.Context(
+                        shard.monotonicMs(), world.version().get(), freshProducerId));
         carryOut();
         partition.leading().ifPresent(Leading::expedite);
         return written.thenApply(isCommitted -> isCommitted ? answer : refusal.apply(ErrorCode.NOT_COORDINATOR));
@@ -173,7 +174,7 @@ final class RunningCoordinator {
         var builder = new RecordBatchBuilder(Compression.NONE);
         while (records.hasNext() && builder.uncompressedSize() < BATCH_BYTES) {
             TransactionRecord record = records.next();
-            OwnerHeader.append(builder, nowMs(), record.keyBytes(), record.valueBytes(), record.owner());
+            OwnerHeader.append(builder, shard.nowMs(), record.keyBytes(), record.valueBytes(), record.owner());
         }
         return builder.build(ByteBufAllocator.DEFAULT);
     }
@@ -196,7 +197,7 @@ final class RunningCoordinator {
 
     private void completed(TransactionEffects.Ending ending) {
         world.metrics().ended(ending.marker().commits());
-        coordinator.onMarkersWritten(ending.transactionalId(), nowMs());
+        coordinator.onMarkersWritten(ending.transactionalId(), shard.monotonicMs());
         // First, so that the end of this transaction and the beginning of the next share one append.
         List<Runnable> line = waiting.remove(ending.transactionalId());
         if (line != null) {
@@ -218,7 +219,7 @@ final class RunningCoordinator {
     private void watchTimeouts() {
         timeouts = shard.schedule(world.setup().timeoutCheckMs(), () -> {
             watchTimeouts();
-            coordinator.timedOut(nowMs()).forEach(this::abort);
+            coordinator.timedOut(shard.monotonicMs()).forEach(this::abort);
         });
     }
 
@@ -237,14 +238,8 @@ final class RunningCoordinator {
     private void watchExpirations() {
         expirations = shard.schedule(world.setup().expirationCheckMs(), () -> {
             watchExpirations();
-            coordinator.expireIds(nowMs());
+            coordinator.expireIds(shard.monotonicMs());
             carryOut();
         });
-    }
-
-    /// The time of day when the coordinator was loaded, plus what has passed since: a clock that is set must not abort
-    /// transactions.
-    private long nowMs() {
-        return clockOffsetMs + shard.monotonicMs();
     }
 }

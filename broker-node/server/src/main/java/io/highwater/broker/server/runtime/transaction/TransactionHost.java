@@ -65,14 +65,16 @@ final class TransactionHost implements Host {
         var coordinator = new TransactionCoordinator(
                 world.setup().coordinator(),
                 world.limits().usage(Limit.TRANSACTIONAL_IDS),
-                world.limits().usage(Limit.OPEN_TRANSACTIONS));
+                world.limits().usage(Limit.OPEN_TRANSACTIONS),
+                _ -> partition.shard().nowMs());
         loading = coordinator;
-        long nowMs = partition.shard().nowMs();
+
         var replay = new LogReplay<List<TransactionRecord>>(
                 partition,
                 background,
                 batch -> LogReplay.records(batch, TransactionRecord::read, TransactionRecord::ownedBy),
-                records -> records.forEach(record -> coordinator.replay(record, nowMs)));
+                records -> records.forEach(
+                        record -> coordinator.replay(record, partition.shard().monotonicMs())));
         replay.run().thenRun(() -> start(coordinator)).exceptionally(error -> {
             LOG.atError()
                     .addKeyValue("partition", partition.id())
