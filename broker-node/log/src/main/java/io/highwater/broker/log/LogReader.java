@@ -6,6 +6,8 @@ import io.highwater.broker.log.segment.Segment;
 import io.highwater.broker.log.segment.Segments;
 import io.highwater.broker.protocol.record.MalformedRecordException;
 import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.protocol.record.RecordCursor;
+import io.highwater.broker.protocol.record.TimestampType;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Records;
 import java.util.ArrayList;
@@ -206,11 +208,14 @@ final class LogReader {
     }
 
     private static Optional<OffsetAndTimestamp> firstRecord(RecordBatch batch, long timestamp, long fromOffset) {
-        for (var records = batch.records(); records.hasNext(); ) {
-            var record = records.next();
-            if (record.timestamp() >= timestamp && record.offset() >= fromOffset) {
-                return Optional.of(
-                        new OffsetAndTimestamp(record.offset(), record.timestamp(), batch.partitionLeaderEpoch()));
+        var hasOneTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        try (var record = RecordCursor.of(batch)) {
+            while (record.advance()) {
+                var offset = batch.baseOffset() + record.offsetDelta();
+                var time = hasOneTime ? batch.maxTimestamp() : batch.baseTimestamp() + record.timestampDelta();
+                if (time >= timestamp && offset >= fromOffset) {
+                    return Optional.of(new OffsetAndTimestamp(offset, time, batch.partitionLeaderEpoch()));
+                }
             }
         }
         return Optional.empty();

@@ -2,8 +2,6 @@ package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.protocol.record.CompactedBatch;
-import io.highwater.broker.protocol.record.Compression;
-import io.highwater.broker.protocol.record.DecompressedTooLargeException;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordCursor;
 import io.netty.buffer.ByteBuf;
@@ -23,17 +21,15 @@ final class BatchFilter {
     private final LastBatches lastBatches;
     private final TransactionTracker transactions;
     private final long roundEnd;
-    private final int batchBytes;
+
     private final long nowMs;
     private final long newHorizonMs;
     private final CompactedBatch compacted = new CompactedBatch();
     private long recordsRead;
     private long recordsKept;
-    private long keptWhole;
 
     /// @param map          offsets of the newest records up to `latestMapped`
     /// @param roundEnd     the batch that ends here stays in any case, so that the end of what was cleaned is known
-    /// @param batchBytes   largest batch that is decompressed; a larger one stays as it is
     /// @param nowMs        the time
     /// @param newHorizonMs when tombstones that are seen for the first time may go
     BatchFilter(
@@ -42,7 +38,6 @@ final class BatchFilter {
             LastBatches lastBatches,
             TransactionTracker transactions,
             long roundEnd,
-            int batchBytes,
             long nowMs,
             long newHorizonMs) {
         this.map = map;
@@ -50,7 +45,7 @@ final class BatchFilter {
         this.lastBatches = lastBatches;
         this.transactions = transactions;
         this.roundEnd = roundEnd;
-        this.batchBytes = batchBytes;
+
         this.nowMs = nowMs;
         this.newHorizonMs = newHorizonMs;
     }
@@ -66,12 +61,7 @@ final class BatchFilter {
         } else if (batch.baseOffset() > latestMapped) {
             copy(batch, out);
         } else {
-            try {
-                filterData(batch, recordsOf(batch, batchBytes), out);
-            } catch (DecompressedTooLargeException _) {
-                keptWhole++;
-                copy(batch, out);
-            }
+            filterData(batch, out);
         }
     }
 
@@ -80,8 +70,10 @@ final class BatchFilter {
             drop(batch, out);
         } else if (discardable && !batch.hasDeleteHorizon()) {
             compacted.clear();
-            for (var walk = new RecordCursor(recordsOf(batch, batchBytes)); walk.advance(); ) {
-                compacted.keepShifted(walk, batch.baseTimestamp() - newHorizonMs);
+            try (var walk = RecordCursor.of(batch)) {
+                while (walk.advance()) {
+                    compacted.keep(walk);
+                }
             }
             recordsKept += compacted.recordCount();
             compacted.write(batch, newHorizonMs, out);
@@ -94,31 +86,25 @@ final class BatchFilter {
         return batch.hasDeleteHorizon() && batch.baseTimestamp() <= nowMs;
     }
 
-    private void filterData(RecordBatch batch, ByteBuf records, ByteBuf out) {
-        var walk = new RecordCursor(records);
+    private void filterData(RecordBatch batch, ByteBuf out) {
         var passed = hasPassed(batch);
         var tombstones = false;
-        var kept = 0;
-        var seen = 0;
         compacted.clear();
-        while (walk.advance()) {
-            if (stays(batch, walk, passed)) {
-                tombstones |= !walk.hasValue();
-                if (kept++ < seen) {
+        try (var walk = RecordCursor.of(batch)) {
+            while (walk.advance()) {
+                if (stays(batch, walk, passed)) {
+                    tombstones |= !walk.hasValue();
                     compacted.keep(walk);
                 }
-            } else if (kept == seen) {
-                // The first record that is dropped: from here on the batch is written anew.
-                keepFirst(records, kept);
             }
-            seen++;
         }
+        var kept = compacted.recordCount();
         if (kept == 0) {
             drop(batch, out);
         } else if (tombstones && !batch.hasDeleteHorizon()) {
             recordsKept += kept;
-            writeWithHorizon(batch, records, out);
-        } else if (kept == seen) {
+            compacted.write(batch, newHorizonMs, out);
+        } else if (kept == batch.recordCount()) {
             copy(batch, out);
         } else {
             recordsKept += kept;
@@ -135,25 +121,6 @@ final class BatchFilter {
                         && offset >= map.get(walk.bytes(), walk.keyPosition(), walk.keySize()));
     }
 
-    private void keepFirst(ByteBuf records, int count) {
-        var walk = new RecordCursor(records);
-        for (var i = 0; i < count && walk.advance(); i++) {
-            compacted.keep(walk);
-        }
-    }
-
-    /// The horizon takes the place of the base timestamp, so that all timestamps are written anew. Rare: once in the
-    /// life of a batch with tombstones.
-    private void writeWithHorizon(RecordBatch batch, ByteBuf records, ByteBuf out) {
-        compacted.clear();
-        for (var walk = new RecordCursor(records); walk.advance(); ) {
-            if (stays(batch, walk, false)) {
-                compacted.keepShifted(walk, batch.baseTimestamp() - newHorizonMs);
-            }
-        }
-        compacted.write(batch, newHorizonMs, out);
-    }
-
     private void drop(RecordBatch batch, ByteBuf out) {
         if (lastBatches.contain(batch) || batch.nextOffset() == roundEnd) {
             CompactedBatch.writeEmpty(batch, out);
@@ -163,16 +130,6 @@ final class BatchFilter {
     private void copy(RecordBatch batch, ByteBuf out) {
         recordsKept += batch.recordCount();
         out.writeBytes(batch.buffer(), batch.position(), batch.sizeInBytes());
-    }
-
-    /// The records of a batch, decompressed if they must be.
-    ///
-    /// @throws DecompressedTooLargeException when they take more than `maxBytes` then
-    static ByteBuf recordsOf(RecordBatch batch, int maxBytes) {
-        var bytes = batch.buffer()
-                .slice(batch.position() + RecordBatch.HEADER_SIZE, batch.sizeInBytes() - RecordBatch.HEADER_SIZE);
-        var codec = batch.compression();
-        return codec == Compression.NONE ? bytes : codec.decompress(bytes, maxBytes);
     }
 
     /// The aborted transaction that must be indexed with the last batch; null for none.
@@ -187,9 +144,5 @@ final class BatchFilter {
 
     long recordsKept() {
         return recordsKept;
-    }
-
-    long keptWhole() {
-        return keptWhole;
     }
 }

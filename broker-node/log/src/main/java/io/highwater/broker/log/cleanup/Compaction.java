@@ -8,7 +8,6 @@ import io.highwater.broker.log.segment.SegmentFiles;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.protocol.record.DecompressedTooLargeException;
 import io.highwater.broker.protocol.record.MalformedRecordException;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordCursor;
@@ -78,7 +77,7 @@ public final class Compaction implements AutoCloseable {
         var hash = new KeyHash(settings.secret0(), settings.secret1());
         try (var map = new OffsetMap(hash, firstDirtyOffset, settings.mapBytes());
                 var reader = new BatchReader(settings.bufferBytes(), observer)) {
-            var latest = fill(map, reader, settings.batchBytes());
+            var latest = fill(map, reader);
             var cleanEnd = latest + 1;
             var filter = new BatchFilter(
                     map,
@@ -86,7 +85,6 @@ public final class Compaction implements AutoCloseable {
                     lastBatches,
                     new TransactionTracker(aborted),
                     end,
-                    settings.batchBytes(),
                     settings.nowMs(),
                     settings.nowMs() + Math.min(limits.deleteRetentionMs(), Long.MAX_VALUE - settings.nowMs()));
             var before = 0L;
@@ -107,7 +105,7 @@ public final class Compaction implements AutoCloseable {
                     map.bytes(),
                     filter.recordsRead(),
                     filter.recordsKept(),
-                    filter.keptWhole(),
+                    0,
                     before,
                     after);
         }
@@ -126,7 +124,7 @@ public final class Compaction implements AutoCloseable {
 
     /// Returns the last offset up to which the map holds all keys: the end of the dirty part, unless the map is
     /// full before.
-    private long fill(OffsetMap map, BatchReader reader, int batchBytes) {
+    private long fill(OffsetMap map, BatchReader reader) {
         var transactions = new TransactionTracker(aborted.stream()
                 .filter(transaction -> transaction.lastOffset() >= firstDirtyOffset)
                 .toList());
@@ -143,7 +141,7 @@ public final class Compaction implements AutoCloseable {
                 }
                 var skipped = transactions.isDiscardable(batch) || batch.isControl();
                 if (batch.lastOffset() - firstDirtyOffset >= OffsetMap.MAX_SPAN
-                        || !(skipped || fill(map, reader, batch, batchBytes))) {
+                        || !(skipped || fill(map, reader, batch))) {
                     return requireProgress(latest, map);
                 }
                 if (!batch.isControl()) {
@@ -156,9 +154,8 @@ public final class Compaction implements AutoCloseable {
         return latest;
     }
 
-    private boolean fill(OffsetMap map, BatchReader reader, RecordBatch batch, int batchBytes) {
-        try {
-            var walk = new RecordCursor(BatchFilter.recordsOf(batch, batchBytes));
+    private boolean fill(OffsetMap map, BatchReader reader, RecordBatch batch) {
+        try (var walk = RecordCursor.of(batch)) {
             while (walk.advance()) {
                 var offset = batch.baseOffset() + walk.offsetDelta();
                 if (walk.hasKey()
@@ -167,9 +164,6 @@ public final class Compaction implements AutoCloseable {
                     return false;
                 }
             }
-            return true;
-        } catch (DecompressedTooLargeException _) {
-            // It is kept whole, and so are older records of its keys.
             return true;
         } catch (MalformedRecordException e) {
             throw reader.corrupt(e);

@@ -4,7 +4,7 @@ package io.highwater.broker.log.cleanup;
 ///
 /// @param mapBytes    memory for the newest offset of each key
 /// @param bufferBytes memory for reading, and as much for writing
-/// @param batchBytes  largest batch that is decompressed; a larger one is kept whole
+/// @param batchBytes  without effect: records are read as a stream
 /// @param secret0     secret of the hash of keys, new for each run
 /// @param secret1     its other half
 /// @param nowMs       the time

@@ -8,7 +8,7 @@ package io.highwater.broker.log.cleanup;
 /// @param mapBytes         memory that took
 /// @param recordsRead      how many records there were in all segments
 /// @param recordsKept      how many are left
-/// @param keptWhole        how many batches were too large to be decompressed
+/// @param keptWhole        always 0: no batch is too large
 /// @param sizeBefore       bytes of the segments before
 /// @param sizeAfter        bytes of the segments that took their place
 public record CompactionStats(

@@ -8,6 +8,7 @@ import io.highwater.broker.log.recovery.ClosedLog;
 import io.highwater.broker.log.store.DirectoryLock;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskEntry;
+import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.Seal;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
@@ -35,6 +36,9 @@ public final class LogDirectory implements AutoCloseable {
     private static final String LOG_START_OFFSETS = "log-start-offset-checkpoint";
     private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
     private static final String CLEANED_OFFSETS = "cleaner-offset-checkpoint";
+    /// Says that compaction has read every batch before the cleaned offsets.
+    private static final String FULLY_CLEANED = ".highwater_cleaner";
+
     private static final String DELETE_SUFFIX = "-delete";
     private static final String STRAY_SUFFIX = "-stray";
     private static final String COPY_SUFFIX = "-future";
@@ -127,6 +131,7 @@ public final class LogDirectory implements AutoCloseable {
     /// as it was.
     public void begin() {
         begun = true;
+        forgetPartialCleaning();
         if (journal.isOn()) {
             new JournalWitness(disk, path, List.of(recoveryPoints, highWatermarks)).begin(journal.salt());
         }
@@ -135,6 +140,19 @@ public final class LogDirectory implements AutoCloseable {
             ClosedLogs.delete(disk, path);
             // The marker must not come back after a power loss: it would hide an unclean stop.
             disk.forceDirectory(path);
+        }
+    }
+
+    /// Earlier releases passed over large batches. Their keys must be collected before a tombstone goes, so each log is
+    /// compacted from its start once.
+    private void forgetPartialCleaning() {
+        if (!disk.exists(path.resolve(FULLY_CLEANED))) {
+            cleanedOffsets.delete();
+            try {
+                disk.write(path.resolve(FULLY_CLEANED), new byte[0]);
+            } catch (DiskFullException _) {
+                // The next start forgets them again, which costs only time.
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A file that holds one offset for each of many partitions: a [CheckpointText] with a line `topic partition offset`
@@ -57,6 +58,15 @@ public final class OffsetCheckpoint {
             rest.remove(partition);
             write(rest);
         }
+    }
+
+    /// Removes all entries, also on a full disk. Blocking if there is a file.
+    synchronized void delete() {
+        if (disk.exists(file)) {
+            disk.delete(file);
+            disk.forceDirectory(Objects.requireNonNull(file.getParent()));
+        }
+        content = Map.of();
     }
 
     /// Whether it has entries that another program has written, or a release without seals.

@@ -42,6 +42,21 @@ class LogDirectoryTest {
     }
 
     @Test
+    void onlyTheCleanedOffsetsOfAnEarlierReleaseAreForgotten() {
+        try (var upgraded = LogDirectory.open(disk, PATH)) {
+            upgraded.cleanedOffsets().put(PARTITION, 50);
+            upgraded.begin();
+            assertThat(upgraded.cleanedOffsets().offset(PARTITION)).isZero();
+            upgraded.cleanedOffsets().put(PARTITION, 60);
+        }
+
+        try (var restarted = LogDirectory.open(disk, PATH)) {
+            restarted.begin();
+            assertThat(restarted.cleanedOffsets().offset(PARTITION)).isEqualTo(60);
+        }
+    }
+
+    @Test
     void onlyOneBrokerMayUseIt() {
         var directory = LogDirectory.open(disk, PATH);
         assertThatThrownBy(() -> LogDirectory.open(disk, PATH)).isInstanceOf(DirectoryInUseException.class);

@@ -68,7 +68,7 @@ public final class BatchConverter {
         try (var compressing = Codecs.compressing(target.codec(), target.level(), sink);
                 var stream = new RecordStream(
                         source.compression(), source.payload(), rules.maxDecompressed(), compressing)) {
-            return BatchValidator.checkRecords(source, new RecordWalk(stream), rules);
+            return BatchValidator.checkRecords(source, new RecordCursor(stream, false), rules);
         } catch (IOException e) {
             throw new IllegalStateException("Cannot compress %s with %s".formatted(source, target), e);
         }

@@ -104,16 +104,16 @@ public final class BatchValidator {
 
     private static @Nullable Invalid checkRecords(RecordBatch batch, BatchRules rules) {
         if (!batch.isCompressed()) {
-            return checkRecords(batch, new RecordWalk(batch.payload()), rules);
+            return checkRecords(batch, new RecordCursor(batch.payload()), rules);
         }
         try (var stream = new RecordStream(
                 batch.compression(), batch.payload(), rules.maxDecompressed(), OutputStream.nullOutputStream())) {
-            return checkRecords(batch, new RecordWalk(stream), rules);
+            return checkRecords(batch, new RecordCursor(stream, false), rules);
         }
     }
 
     /// Walks to the end of the records, whatever is wrong with some of them.
-    static @Nullable Invalid checkRecords(RecordBatch batch, RecordWalk walk, BatchRules rules) {
+    static @Nullable Invalid checkRecords(RecordBatch batch, RecordCursor walk, BatchRules rules) {
         var baseTimestamp = batch.baseTimestamp();
         var maxTimestamp = RecordBatch.NO_TIMESTAMP;
         var count = batch.recordCount();

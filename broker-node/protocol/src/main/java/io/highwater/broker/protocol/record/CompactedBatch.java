@@ -1,24 +1,36 @@
 package io.highwater.broker.protocol.record;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
 
 /// Writes a batch again with fewer records, as compaction leaves it.
 ///
 /// Base offset, last offset, producer, sequence and leader epoch stay those of the original, so that neither offsets
-/// nor sequence numbers shift; the count and the largest timestamp are those of what is left.
+/// nor sequence numbers shift; the count and the largest timestamp are those of what is left. Records are first marked,
+/// and then copied from the original as a stream.
 ///
 /// Thread-safety: none; one instance is used for one batch after the other.
 public final class CompactedBatch {
     private static final int BEFORE_TIMESTAMP = 1;
 
-    private final ByteBuf records = Unpooled.buffer(1024);
+    private static final int PIECE = 16 * 1024;
+
+    private final BitSet kept = new BitSet();
+    /// Bytes on their way to the codec.
+    private final ByteBuf piece = Unpooled.buffer(2 * PIECE);
+
     private int count;
     private long maxTimestampDelta;
 
     /// Forgets the records of the batch before.
     public void clear() {
-        records.clear();
+        kept.clear();
         count = 0;
         maxTimestampDelta = Long.MIN_VALUE;
     }
@@ -28,26 +40,18 @@ public final class CompactedBatch {
         return count;
     }
 
-    /// Keeps the record that the walk is at, byte by byte.
-    public void keep(RecordCursor walk) {
-        walk.copyTo(records, walk.start());
-        count(walk);
-    }
-
-    /// Keeps the record that the walk is at, with its timestamp relative to another base.
+    /// As [#keep].
     ///
-    /// @param shift what is to be added to its delta
+    /// @deprecated the shift follows from the delete horizon that the batch is written with
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public void keepShifted(RecordCursor walk, long shift) {
-        var delta = walk.timestampDelta() + shift;
-        var rest = walk.end() - walk.offsetPosition();
-        Varint.writeInt(records, BEFORE_TIMESTAMP + Varint.sizeOfLong(delta) + rest);
-        records.writeByte(0);
-        Varint.writeLong(records, delta);
-        walk.copyTo(records, walk.offsetPosition());
-        count(walk);
+        keep(walk);
     }
 
-    private void count(RecordCursor walk) {
+    /// Keeps the record of the original that the walk is at.
+    public void keep(RecordCursor walk) {
+        kept.set(walk.index());
         count++;
         maxTimestampDelta = Math.max(maxTimestampDelta, walk.timestampDelta());
     }
@@ -57,8 +61,7 @@ public final class CompactedBatch {
         write(original, original.attributes(), original.baseTimestamp(), out);
     }
 
-    /// Appends the batch with the records that were kept, at least one and shifted by the original's base timestamp
-    /// less `deleteHorizonMs`.
+    /// Appends the batch with the records that were kept, at least one, under a delete horizon.
     ///
     /// @param deleteHorizonMs when the tombstones and markers in it may go
     public void write(RecordBatch original, long deleteHorizonMs, ByteBuf out) {
@@ -71,8 +74,48 @@ public final class CompactedBatch {
         out.setLong(start + RecordBatch.BASE_TIMESTAMP, baseTimestamp);
         out.setLong(start + RecordBatch.MAX_TIMESTAMP, maxTimestamp(original));
         out.setInt(start + RecordBatch.RECORD_COUNT, count);
-        original.compression().compress(records, out);
+        var codec = original.compression();
+        try (var walk = RecordCursor.of(original);
+                var compressing = Codecs.compressing(codec, codec.defaultLevel(), new ByteBufOutputStream(out))) {
+            copyKept(walk, original.baseTimestamp() - baseTimestamp, compressing);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         close(start, out);
+    }
+
+    private void copyKept(RecordCursor walk, long shiftMs, OutputStream out) {
+        RecordCursor.Sink sink = (bytes, position, size) -> copy(bytes, position, size, out);
+        piece.clear();
+        while (walk.enter()) {
+            if (kept.get(walk.index())) {
+                var delta = walk.timestampDelta() + shiftMs;
+                Varint.writeInt(piece, BEFORE_TIMESTAMP + Varint.sizeOfLong(delta) + walk.rest());
+                piece.writeByte(0);
+                Varint.writeLong(piece, delta);
+                walk.transfer(walk.rest(), sink);
+            } else {
+                walk.skip(walk.rest());
+            }
+        }
+        drain(out);
+    }
+
+    private void copy(ByteBuffer bytes, int position, int size, OutputStream out) {
+        for (var done = 0; done < size; done += PIECE) {
+            piece.writeBytes(bytes.slice(position + done, Math.min(PIECE, size - done)));
+            if (piece.readableBytes() >= PIECE) {
+                drain(out);
+            }
+        }
+    }
+
+    private void drain(OutputStream out) {
+        try {
+            piece.readBytes(out, piece.readableBytes()).clear();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private long maxTimestamp(RecordBatch original) {

@@ -2,38 +2,87 @@ package io.highwater.broker.protocol.record;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
-/// Steps over records that lie in memory and shows where their parts are, without making objects of them: for
-/// compaction, which looks at every key twice. Reads an NIO view of the buffer, because its accesses compile to plain
-/// loads.
+/// Steps over records and checks their shape without making objects of them. Each produced record passes here,
+/// so this reads an NIO view of a buffer: its accesses compile to plain loads, which a buffer of Netty's does
+/// not reach.
+///
+/// Uncompressed records are one window on the bytes that were sent; compressed ones are read through a window that
+/// moves over a stream, so their size does not matter.
 ///
 /// Thread-safety: none.
-public final class RecordCursor {
+public final class RecordCursor implements AutoCloseable {
     private static final int NULL_SIZE = -1;
+    private static final int MAX_KEY_SIZE = 1024;
 
-    private final ByteBuf source;
-    private final ByteBuffer in;
-    /// From positions in the view to those in the buffer.
-    private final int shift;
+    private final @Nullable RecordStream stream;
+    private final ByteBuffer window;
+    private final boolean showsKeys;
+    /// How many bytes lie before the window.
+    private long before;
 
-    private final int limit;
     private int position;
+    private int limit;
+    /// Where the current record ends, counted from the first record; nothing inside it may reach further.
+    private long recordEnd;
+
     private long timestampDelta;
     private int offsetDelta;
+    private int index = -1;
     private int start;
-    private int offsetPosition;
-    private int keyPosition;
-    private int keySize;
     private boolean hasValue;
 
-    /// @param records decompressed records, from the reader index on; left as it is
+    private ByteBuffer keyBytes;
+    private int keyPosition;
+    private int keySize;
+    private @Nullable ByteBuffer keyCopy;
+
+    /// Takes bytes that are valid only during the call.
+    interface Sink {
+        void accept(ByteBuffer bytes, int position, int size);
+    }
+
+    /// @param records uncompressed records, from the reader index on; left as it is
     public RecordCursor(ByteBuf records) {
-        this.source = records.nioBufferCount() == 1 ? records : Unpooled.copiedBuffer(records);
-        this.in = source.nioBuffer();
-        this.shift = source.readerIndex() - in.position();
-        this.position = in.position();
-        this.limit = in.limit();
+        this(records, false);
+    }
+
+    private RecordCursor(ByteBuf records, boolean showsKeys) {
+        this.showsKeys = showsKeys;
+        this.stream = null;
+        this.window = records.nioBufferCount() == 1
+                ? records.nioBuffer()
+                : Unpooled.copiedBuffer(records).nioBuffer();
+        this.position = window.position();
+        this.limit = window.limit();
+        this.keyBytes = window;
+    }
+
+    /// @param stream read up to the record that [#advance] is at, and a bit ahead
+    RecordCursor(RecordStream stream, boolean showsKeys) {
+        this.showsKeys = showsKeys;
+        this.stream = stream;
+        this.window = ByteBuffer.wrap(stream.piece());
+        this.keyBytes = window;
+    }
+
+    /// Over the records of a stored batch, however large they or their keys are. A key of more than 1 KiB is shown as
+    /// its SHA-256 digest, padded so that it equals no shorter key. The caller closes the cursor.
+    ///
+    /// @throws MalformedRecordException when the compressed bytes do not begin as they should
+    public static RecordCursor of(RecordBatch batch) {
+        return batch.isCompressed()
+                ? new RecordCursor(
+                        new RecordStream(
+                                batch.compression(), batch.payload(), Long.MAX_VALUE, OutputStream.nullOutputStream()),
+                        true)
+                : new RecordCursor(batch.payload(), true);
     }
 
     /// Steps over the next record.
@@ -41,28 +90,46 @@ public final class RecordCursor {
     /// @return false at the end
     /// @throws MalformedRecordException when sizes inside the record do not add up
     public boolean advance() {
-        if (position == limit) {
+        if (!enter()) {
             return false;
         }
-        start = position;
-        var size = readInt();
-        var end = position + require(size);
-        skip(1);
-        timestampDelta = readVarint(10);
-        offsetPosition = position;
         offsetDelta = readInt();
-        keySize = readInt();
-        keyPosition = position;
-        if (keySize != NULL_SIZE) {
-            skip(keySize);
-        }
+        readKey();
         hasValue = skipBytes();
         skipHeaders();
-        if (position != end) {
+        if (at() != recordEnd) {
             throw new MalformedRecordException(
-                    "A record ends at position %s but announced position %s".formatted(position, end));
+                    "A record ends at position %s but announced position %s".formatted(at(), recordEnd));
         }
         return true;
+    }
+
+    /// Reads the next record up to its timestamp; the caller skips or transfers the [#rest]. False at the end.
+    boolean enter() {
+        if (position == limit && !fill()) {
+            return false;
+        }
+        index++;
+        start = position;
+        recordEnd = Long.MAX_VALUE;
+        var size = readInt();
+        if (size < 0 || (stream == null && size > limit - position)) {
+            throw announced(size, (long) limit - position);
+        }
+        recordEnd = at() + size;
+        skip(1);
+        timestampDelta = readVarint(10);
+        return true;
+    }
+
+    /// How many bytes of the current record are not read yet.
+    int rest() {
+        return (int) (recordEnd - at());
+    }
+
+    /// How many records came before the current one.
+    int index() {
+        return index;
     }
 
     /// Timestamp of the current record, relative to the batch's base timestamp.
@@ -84,19 +151,9 @@ public final class RecordCursor {
         return hasValue;
     }
 
-    /// The bytes that positions refer to; not to be moved.
+    /// The bytes that positions refer to, until the next step; not to be moved.
     public ByteBuffer bytes() {
-        return in;
-    }
-
-    /// First byte of the current record, its size included.
-    public int start() {
-        return start;
-    }
-
-    /// One past the last byte of the current record.
-    public int end() {
-        return position;
+        return keyBytes;
     }
 
     /// First byte of the key; meaningless without one.
@@ -109,18 +166,80 @@ public final class RecordCursor {
         return keySize;
     }
 
-    /// First byte behind the timestamp: offset, key, value and headers follow.
-    int offsetPosition() {
-        return offsetPosition;
+    /// First byte of the current record, its size included; meaningless for a cursor from [#of].
+    public int start() {
+        return start;
     }
 
-    /// Appends the bytes from `from` to the end of the current record to `target`.
-    void copyTo(ByteBuf target, int from) {
-        target.writeBytes(source, from + shift, position - from);
+    /// One past the last byte of the current record; as [#start].
+    public int end() {
+        return position;
+    }
+
+    @Override
+    public void close() {
+        if (stream != null) {
+            stream.close();
+        }
+    }
+
+    private void readKey() {
+        keySize = readInt();
+        keyPosition = position;
+        if (keySize == NULL_SIZE) {
+            return;
+        }
+        if (!showsKeys) {
+            skip(keySize);
+        } else if (keySize <= MAX_KEY_SIZE && rest() <= limit - position) {
+            keyBytes = window;
+            skip(keySize);
+        } else {
+            copyKey();
+        }
+    }
+
+    /// The key is long, or the window moves on before its record ends.
+    private void copyKey() {
+        var copy = keyCopy == null ? ByteBuffer.allocate(MAX_KEY_SIZE + 1) : keyCopy.clear();
+        if (keySize <= MAX_KEY_SIZE) {
+            transfer(keySize, (bytes, from, size) -> copy.put(bytes.slice(from, size)));
+        } else {
+            var digest = sha256();
+            transfer(keySize, (bytes, from, size) -> digest.update(bytes.slice(from, size)));
+            copy.put(Arrays.copyOf(digest.digest(), copy.capacity()));
+        }
+        keyCopy = copy;
+        keyBytes = copy;
+        keyPosition = 0;
+        keySize = copy.position();
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JVM has SHA-256", e);
+        }
+    }
+
+    /// Hands the next bytes of the current record over, piece by piece.
+    void transfer(int size, Sink sink) {
+        require(size);
+        for (var left = size; left > 0; ) {
+            if (position == limit && !fill()) {
+                throw announced(size, size - left);
+            }
+            var piece = Math.min(left, limit - position);
+            sink.accept(window, position, piece);
+            position += piece;
+            left -= piece;
+        }
     }
 
     private void skipHeaders() {
-        var count = require(readInt());
+        var count = readInt();
+        require(count);
         for (var i = 0; i < count; i++) {
             skip(readInt());
             skipBytes();
@@ -136,14 +255,23 @@ public final class RecordCursor {
         return true;
     }
 
-    private void skip(int size) {
-        position += require(size);
+    void skip(int size) {
+        require(size);
+        var left = size;
+        while (left > limit - position) {
+            left -= limit - position;
+            position = limit;
+            if (!fill()) {
+                throw announced(size, size - left);
+            }
+        }
+        position += left;
     }
 
     private int readInt() {
         var value = readVarint(5);
         if ((int) value != value) {
-            throw new MalformedRecordException("A varint before position %s is too large".formatted(position));
+            throw new MalformedRecordException("A varint before position %s is too large".formatted(at()));
         }
         return (int) value;
     }
@@ -151,7 +279,7 @@ public final class RecordCursor {
     /// A zigzag varint of at most so many bytes. Most have one.
     private long readVarint(int maxBytes) {
         if (position < limit) {
-            long first = in.get(position);
+            long first = window.get(position);
             if (first >= 0) {
                 position++;
                 return (first >>> 1) ^ -(first & 1);
@@ -162,21 +290,43 @@ public final class RecordCursor {
 
     private long readLongVarint(int maxBytes) {
         var raw = 0L;
-        for (var i = 0; i < maxBytes && position < limit; i++) {
-            var next = in.get(position++);
+        for (var i = 0; i < maxBytes && (position < limit || fill()); i++) {
+            var next = window.get(position++);
             raw |= (next & 0x7FL) << (7 * i);
             if (next >= 0) {
                 return (raw >>> 1) ^ -(raw & 1);
             }
         }
-        throw new MalformedRecordException("A varint before position %s is cut off or too long".formatted(position));
+        throw new MalformedRecordException("A varint before position %s is cut off or too long".formatted(at()));
     }
 
-    private int require(int size) {
-        if (size < 0 || size > limit - position) {
-            throw new MalformedRecordException("A record announces %s bytes at position %s but %s are left"
-                    .formatted(size, position, limit - position));
+    private void require(int size) {
+        if (size < 0 || size > recordEnd - at()) {
+            throw announced(size, recordEnd - at());
         }
-        return size;
+    }
+
+    private MalformedRecordException announced(int size, long left) {
+        return new MalformedRecordException(
+                "A record announces %s bytes at position %s but %s are left".formatted(size, at(), left));
+    }
+
+    private long at() {
+        return before + position;
+    }
+
+    /// Moves the window on; false at the end of the stream.
+    private boolean fill() {
+        if (stream == null) {
+            return false;
+        }
+        var read = stream.next();
+        if (read < 0) {
+            return false;
+        }
+        before += limit;
+        position = 0;
+        limit = read;
+        return true;
     }
 }

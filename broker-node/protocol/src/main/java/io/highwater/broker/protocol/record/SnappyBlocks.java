@@ -3,7 +3,10 @@ package io.highwater.broker.protocol.record;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
 
 /// Reads the framing of snappy-java, and raw Snappy as some clients send it. The library's own stream allocates
@@ -24,8 +27,9 @@ final class SnappyBlocks extends InputStream {
     private final boolean framed;
     private final int limit;
     private int allowed;
-    private byte[] block = {};
-    private int position;
+    private ByteBuffer block = ByteBuffer.allocate(0);
+    /// Holds the block outside the heap: raw Snappy is one block, as large as all records.
+    private @Nullable Arena arena;
 
     /// @param in      read from its reader index on, which moves
     /// @param allowed how many decompressed bytes are accepted
@@ -50,7 +54,7 @@ final class SnappyBlocks extends InputStream {
 
     @Override
     public int read() throws IOException {
-        return fill() ? block[position++] & 0xFF : -1;
+        return fill() ? block.get() & 0xFF : -1;
     }
 
     @Override
@@ -61,37 +65,49 @@ final class SnappyBlocks extends InputStream {
         if (!fill()) {
             return -1;
         }
-        var size = Math.min(length, block.length - position);
-        System.arraycopy(block, position, target, offset, size);
-        position += size;
+        var size = Math.min(length, block.remaining());
+        block.get(target, offset, size);
         return size;
     }
 
     /// Makes sure that there is a byte to read; false at the end.
     private boolean fill() throws IOException {
-        while (position == block.length) {
+        while (!block.hasRemaining()) {
             if (!in.isReadable()) {
                 return false;
             }
             block = nextBlock();
-            position = 0;
         }
         return true;
     }
 
-    private byte[] nextBlock() throws IOException {
-        var compressed = new byte[framed ? blockSize() : in.readableBytes()];
-        in.readBytes(compressed);
+    @Override
+    public void close() {
+        if (arena != null) {
+            arena.close();
+            arena = null;
+        }
+    }
+
+    @SuppressWarnings("MustBeClosedChecker") // closed by the next block, or with the stream
+    private ByteBuffer nextBlock() throws IOException {
+        close();
+        arena = Arena.ofConfined();
+        var compressed =
+                arena.allocate(framed ? blockSize() : in.readableBytes()).asByteBuffer();
+        compressed.put(0, in.readSlice(compressed.capacity()).nioBuffer().slice(), 0, compressed.capacity());
         var size = Snappy.uncompressedLength(compressed);
-        if (size < 0 || size > (long) MOST_FROM_ONE_BYTE * compressed.length) {
+        if (size < 0 || size > (long) MOST_FROM_ONE_BYTE * compressed.capacity()) {
             throw new MalformedRecordException(
-                    "A snappy block of %s bytes claims to hold %s".formatted(compressed.length, size));
+                    "A snappy block of %s bytes claims to hold %s".formatted(compressed.capacity(), size));
         }
         if (size > allowed) {
             throw new DecompressedTooLargeException(Compression.SNAPPY, limit);
         }
         allowed -= size;
-        return Snappy.uncompress(compressed);
+        var result = arena.allocate(size).asByteBuffer();
+        Snappy.uncompress(compressed, result);
+        return result;
     }
 
     private int blockSize() {

@@ -13,7 +13,6 @@ import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.Uuid;
-import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.server.metrics.CompactionMetrics;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
@@ -43,10 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class Compactor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long SHUTDOWN_MS = 10_000;
-    /// Largest batch that is decompressed. There may be three copies of its records at a time, and the heap of a small
-    /// broker has room for that.
-    private static final int BATCH_BYTES = (int)
-            Math.min(Compression.DEFAULT_MAX_DECOMPRESSED, Runtime.getRuntime().maxMemory() / 8);
 
     private final Supplier<CompactionSetup> setup;
     private final Shard shard;
@@ -234,7 +229,7 @@ public final class Compactor implements AutoCloseable {
                 stats.sizeBefore() - stats.sizeAfter(),
                 stats.recordsRead(),
                 stats.recordsRead() - stats.recordsKept());
-        warnOfLargeBatches(partition, stats);
+
         LOG.atInfo()
                 .addKeyValue("partition", partition)
                 .addKeyValue("offset", stats.endOffset())
@@ -249,18 +244,6 @@ public final class Compactor implements AutoCloseable {
                         stats.mapBytes());
     }
 
-    private static void warnOfLargeBatches(Partition partition, CompactionStats stats) {
-        if (stats.keptWhole() > 0) {
-            LOG.atWarn()
-                    .addKeyValue("partition", partition)
-                    .log(
-                            "compaction kept {} batches whole: decompressed they need more than {} bytes; a larger heap"
-                                    + " or smaller batches help",
-                            stats.keptWhole(),
-                            BATCH_BYTES);
-        }
-    }
-
     private static void note(OffsetCheckpoint cleaned, Partition partition, long offset) {
         cleaned.put(partition.id(), offset);
     }
@@ -271,7 +254,7 @@ public final class Compactor implements AutoCloseable {
         return new CompactionSettings(
                 now.mapBytes() / sharers,
                 now.bufferBytes() / sharers / 2,
-                BATCH_BYTES / sharers,
+                0,
                 random.nextLong(),
                 random.nextLong(),
                 partition.shard().nowMs());
