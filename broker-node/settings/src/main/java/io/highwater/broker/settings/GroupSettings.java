@@ -20,7 +20,7 @@ interface GroupSettings {
     Setting<Long> GROUPS_MAX_BYTES = GROUPS.longInteger("highwater.group.state.max.bytes", 0)
             .atLeast(0)
             .is("Memory for the groups, members and committed offsets of a node. A user whose share of it is full"
-                    + " gets no new ones. 0 is a sixth of the heap.");
+                    + " gets no new ones. 0 is a third of the heap.");
     Setting<Integer> OFFSETS_PARTITIONS = GROUPS.integer("offsets.topic.num.partitions", 50)
             .atLeast(1)
             .is("Partitions of the topic that holds committed offsets.");

@@ -81,7 +81,7 @@ public final class GroupCoordinator {
     }
 
     /// @param consumerSettings those that count for a consumer group now, by its id
-    /// @param memory           for groups, members and offsets; what does not fit gets `COORDINATOR_NOT_AVAILABLE`
+    /// @param memory           for groups, members and offsets; what does not fit is refused
     /// @param random           source of the random part of member ids
     public GroupCoordinator(
             GroupSettings settings,

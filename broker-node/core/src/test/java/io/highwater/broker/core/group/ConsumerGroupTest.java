@@ -468,7 +468,7 @@ class ConsumerGroupTest {
 
         assertThat(first.owned).hasSize(4);
         second.topics = List.of("large");
-        assertThat(second.error(second.request())).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(second.error(second.request())).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
     }
 
     /// Two partitions each, at epoch 3.

@@ -28,7 +28,7 @@ class GroupMemoryTest {
         }
 
         assertThat(groups).isBetween(20, 50);
-        assertThat(commit("greedy", "one-more-group", 1)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(commit("greedy", "one-more-group", 1)).isEqualTo(ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
         assertThat(commit("greedy", "group-0", 2)).isEqualTo(ErrorCode.NONE);
         assertThat(commit("shop", "payments", 1)).isEqualTo(ErrorCode.NONE);
     }
@@ -49,7 +49,7 @@ class GroupMemoryTest {
     void aMemberThatDoesNotFitIsRefusedAndAGroupThatIsGoneHoldsNothing() {
         var large = GroupHost.joinRequest("");
         large.protocols().getFirst().metadata(new byte[45_000]);
-        assertThat(host.joinError(host.join(large, 3))).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(host.joinError(host.join(large, 3))).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(memory.heldBy(Budget.ANONYMOUS)).isZero();
 
         host.stableGroup(3).forEach(host::leave);

@@ -17,7 +17,7 @@ public enum Limit {
     FIRST_BATCHES(32, "producers whose first batch was refused"),
     PRODUCERS(2 * 1024, "idempotent producers", "highwater.max.producers.per.broker"),
     QUOTA_METERS(32, "the rates of clients with a quota"),
-    GROUPS(6, "groups and their offsets", "highwater.group.state.max.bytes"),
+    GROUPS(3, "groups and their offsets", "highwater.group.state.max.bytes"),
     TRANSACTIONAL_IDS(8, "transactional ids", "highwater.transaction.state.max.bytes"),
     OPEN_TRANSACTIONS(8, "open transactions", "highwater.transaction.state.max.bytes"),
     USERS(4, "ACLs and SCRAM credentials"),

@@ -86,7 +86,12 @@ final class JoinRequests {
         } else if (!group.supports(request.protocolType(), request.protocols())) {
             refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
         } else if (!groups.mayGrow(group.group(), growth(group, request, caller))) {
-            refuse(request.memberId(), ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
+            // A newcomer's application hears of it; a member that is at work tries again.
+            var isMember = group.hasMember(request.memberId());
+            refuse(
+                    request.memberId(),
+                    isMember ? ErrorCode.COORDINATOR_NOT_AVAILABLE : ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    caller);
         } else if (isUnknown(request)) {
             welcomeStranger(group, request, caller, nowMs);
         } else if (group.isPending(request.memberId())) {

@@ -35,6 +35,11 @@ public final class ConsumerGroup implements GroupKind {
     /// From this version on OffsetCommit knows member epochs.
     private static final short COMMIT_WITH_EPOCH = 9;
 
+    /// Clients hand this error to the application. With one that may be retried, they would wait in silence.
+    static final Refusal NO_MEMORY = new Refusal(
+            ErrorCode.GROUP_MAX_SIZE_REACHED,
+            "The user's share of the memory for groups is full; see highwater.group.state.max.bytes.");
+
     private final Group group;
     private final Surroundings around;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -125,13 +130,16 @@ public final class ConsumerGroup implements GroupKind {
         var growth = roster.bytes(memberId, details)
                 - known.map(member -> roster.bytes(member.id(), member.details()))
                         .orElse(0L)
+                + subscriptions.growth(details.topics())
                 + planner.growth(details.topics())
                 + (isInForce() ? 0 : bytes() - group.kind().bytes());
-        return around.groups().mayGrow(group, growth)
-                ? Optional.empty()
-                : Refusal.of(
-                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                        "The user's share of the memory for groups is full; see highwater.group.state.max.bytes.");
+        if (around.groups().mayGrow(group, growth)) {
+            return Optional.empty();
+        }
+        // A classic member grows by merely joining again, which must not end it.
+        return known.isPresent() && details.isClassic()
+                ? Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, NO_MEMORY.message())
+                : Optional.of(NO_MEMORY);
     }
 
     /// False while it is only a draft of what a group of another kind would become.

@@ -151,7 +151,7 @@ record ConsumerReplay(Surroundings around) {
                         regex,
                         value instanceof ConsumerGroupRegularExpressionValue recorded
                                 ? new Subscriptions.Resolution(
-                                        Subscriber.sorted(recorded.topics()), Subscriptions.OUTDATED, 0)
+                                        Subscriber.sorted(recorded.topics()), Subscriptions.OUTDATED, 0, false)
                                 : null);
         group.group().changed();
     }

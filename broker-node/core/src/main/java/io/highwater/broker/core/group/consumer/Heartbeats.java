@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves. A refusal changes no member.
+/// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves.
 final class Heartbeats {
 
     private final Surroundings around;
@@ -122,6 +122,9 @@ final class Heartbeats {
         }
         var before = known.map(Member::progress).orElseGet(Progress::none);
         var member = group.advance(memberId, details, claim, nowMs);
+        if (group.isSettled(member) && group.planner().starves(member)) {
+            return Optional.of(ConsumerGroup.NO_MEMORY);
+        }
         var isUnconfirmed = group.membership().mayHaveMissedAssignment(member, claim);
         var response =
                 answer(group, member, isUnconfirmed || needsAssignment(request, before, member.progress()), nowMs);

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 /// heartbeats, so an idle group costs nothing else.
 final class Planner {
     /// What a partition takes on the heap: in the target, with its member, and among those that are held.
-    private static final int PARTITION_BYTES = 200;
+    private static final int PARTITION_BYTES = 100;
+
+    /// What a subscribed topic takes beside its partitions.
+    private static final int TOPIC_BYTES = 70;
 
     /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
     private static final long REGEX_PATIENCE_MS = 1_000;
@@ -165,13 +168,15 @@ final class Planner {
         var after = new Subscriptions.Resolution(
                 Subscriber.sorted(names),
                 version,
-                nowMs + around.settingsOf(group.id()).regexRefreshIntervalMs());
+                nowMs + around.settingsOf(group.id()).regexRefreshIntervalMs(),
+                false);
         if (!around.groups()
                 .mayGrow(
                         group,
                         after.bytes()
                                 - before.map(Subscriptions.Resolution::bytes).orElse(0L))) {
-            after = new Subscriptions.Resolution(subscriptions.topicsOf(regex), version, nowMs + CRAMPED_RETRY_MS);
+            after = new Subscriptions.Resolution(
+                    subscriptions.topicsOf(regex), version, nowMs + CRAMPED_RETRY_MS, true);
         }
         subscriptions.setResolution(regex, after);
         if (before.isEmpty() || !before.get().topics().equals(after.topics())) {
@@ -194,13 +199,24 @@ final class Planner {
     /// About what the subscribed topics take on the heap, whether their partitions are assigned yet or not.
     long bytes() {
         return PARTITION_BYTES * countedPartitions()
-                + (long) Subscriber.NAME_BYTES * topics.byName().size();
+                + (long) TOPIC_BYTES * topics.byName().size();
     }
 
     /// By how much [#bytes] would grow with a subscription to these names.
     long growth(List<String> names) {
         var added = SubscribedTopics.of(names.stream().filter(name -> !subscriptions.includes(name)), around.topics());
-        return PARTITION_BYTES * added.partitionCount();
+        return PARTITION_BYTES * added.partitionCount()
+                + (long) TOPIC_BYTES * added.byName().size();
+    }
+
+    /// Whether a member gets nothing while partitions are left out for lack of memory.
+    boolean starves(Member<Subscriber, Partition> member) {
+        var isCut = lookAgainMs != NEVER
+                || subscriptions
+                        .resolution(member.details().regex())
+                        .filter(Subscriptions.Resolution::isCut)
+                        .isPresent();
+        return isCut && member.progress().assigned().isEmpty();
     }
 
     private long countedPartitions() {

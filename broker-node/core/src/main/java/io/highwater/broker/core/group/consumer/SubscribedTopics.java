@@ -38,6 +38,7 @@ record SubscribedTopics(NavigableMap<String, Topic> byName) {
         var fewer = new TreeMap<>(byName);
         fewer.replaceAll((name, topic) ->
                 new Topic(name, topic.id(), Math.min(topic.partitionCount(), counts.getOrDefault(topic.id(), 0))));
+        fewer.values().removeIf(topic -> topic.partitionCount() == 0);
         return new SubscribedTopics(fewer);
     }
 

@@ -31,7 +31,10 @@ record Subscriber(
     static final Subscriber BLANK = new Subscriber(null, null, "", "", List.of(), "", -1, null, null);
 
     /// What a name or a protocol takes on the heap without its characters, with its place in the group's sums.
-    static final int NAME_BYTES = 100;
+    private static final int NAME_BYTES = 100;
+
+    /// What a topic's name takes in a list. The name itself is shared.
+    static final int REFERENCE_BYTES = 4;
 
     /// What only a member of the classic protocol has.
     ///
@@ -44,8 +47,9 @@ record Subscriber(
         }
     }
 
+    /// The members of a group mostly name the same topics, so all lists share one instance of each name.
     static List<String> sorted(List<String> names) {
-        return names.stream().sorted().distinct().toList();
+        return names.stream().sorted().distinct().map(String::intern).toList();
     }
 
     /// Of a member of the classic protocol. Its client resolves regular expressions by itself.
@@ -84,19 +88,22 @@ record Subscriber(
                 null);
     }
 
+    static long bytesOf(String name) {
+        return NAME_BYTES + 2L * name.length();
+    }
+
     boolean isClassic() {
         return classic != null;
     }
 
     @Override
     public long bytes() {
-        var texts = Stream.concat(topics.stream(), Stream.of(instanceId, rackId, clientId, regex, assignor));
+        var texts = Stream.of(instanceId, rackId, clientId, regex, assignor);
         var protocols = classic == null ? List.<JoinGroupRequest.JoinGroupRequestProtocol>of() : classic.protocols;
-        return texts.filter(Objects::nonNull)
-                        .mapToLong(text -> NAME_BYTES + 2L * text.length())
-                        .sum()
+        return (long) REFERENCE_BYTES * topics.size()
+                + texts.filter(Objects::nonNull).mapToLong(Subscriber::bytesOf).sum()
                 + protocols.stream()
-                        .mapToLong(one -> NAME_BYTES + 2L * one.name().length() + one.metadata().length)
+                        .mapToLong(one -> bytesOf(one.name()) + one.metadata().length)
                         .sum();
     }
 }

@@ -23,24 +23,27 @@ final class Subscriptions implements Census<Subscriber> {
     private final Map<String, Integer> classicProtocols = new HashMap<>();
     private final Map<String, Resolution> resolutions = new TreeMap<>();
     private int classicCount;
-    private long resolvedBytes;
+    private long bytes;
 
     /// The topics of a regular expression.
     ///
     /// @param topics  sorted
     /// @param version of the topics among which they were found
     /// @param dueMs   when to look again, even if that version still holds
-    record Resolution(List<String> topics, long version, long dueMs) {
+    /// @param isCut   whether topics are left out for lack of memory
+    record Resolution(List<String> topics, long version, long dueMs, boolean isCut) {
         long bytes() {
-            return topics.stream()
-                    .mapToLong(name -> Subscriber.NAME_BYTES + 2L * name.length())
-                    .sum();
+            return (long) Subscriber.REFERENCE_BYTES * topics.size();
         }
     }
 
     @Override
     public void count(Subscriber member, int count) {
-        member.topics().forEach(name -> add(names, name, count));
+        for (var name : member.topics()) {
+            var before = names.size();
+            add(names, name, count);
+            bytes += (names.size() - before) * Subscriber.bytesOf(name);
+        }
         if (!member.regex().isEmpty()) {
             add(regexes, member.regex(), count);
         }
@@ -101,12 +104,20 @@ final class Subscriptions implements Census<Subscriber> {
     /// @param resolution null to forget it
     void setResolution(String regex, @Nullable Resolution resolution) {
         var before = resolution == null ? resolutions.remove(regex) : resolutions.put(regex, resolution);
-        resolvedBytes += (resolution == null ? 0 : resolution.bytes()) - (before == null ? 0 : before.bytes());
+        bytes += (resolution == null ? 0 : resolution.bytes()) - (before == null ? 0 : before.bytes());
     }
 
-    /// About what the resolutions take on the heap.
+    /// By how much [#bytes] would grow with a member that names these topics.
+    long growth(List<String> topics) {
+        return topics.stream()
+                .filter(name -> !names.containsKey(name))
+                .mapToLong(Subscriber::bytesOf)
+                .sum();
+    }
+
+    /// About what the names and resolutions take on the heap.
     long bytes() {
-        return resolvedBytes;
+        return bytes;
     }
 
     // ---- assignors and protocols

@@ -125,7 +125,7 @@ public record Progress<U extends Comparable<U>>(
         return new Progress<>(newEpoch, JOIN, state, kept, new TreeMap<>());
     }
 
-    private static <U> SortedMap<U, Integer> copy(SortedMap<U, Integer> units) {
-        return units.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(units));
+    private static <U extends Comparable<U>> SortedMap<U, Integer> copy(SortedMap<U, Integer> units) {
+        return units.isEmpty() ? Collections.emptySortedMap() : new FrozenEpochs<>(units);
     }
 }

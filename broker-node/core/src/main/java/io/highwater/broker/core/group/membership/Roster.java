@@ -151,13 +151,13 @@ public final class Roster<D extends Details, U extends Comparable<U>> {
         return Collections.unmodifiableMap(targets);
     }
 
-    /// @param target not changed afterwards; null for none
+    /// @param target null for none
     public void setTarget(String memberId, @Nullable SortedSet<U> target) {
         targetSize += (target == null ? 0 : target.size()) - target(memberId).size();
         if (target == null) {
             targets.remove(memberId);
         } else {
-            targets.put(memberId, target);
+            targets.put(memberId, new FrozenSet<>(target));
         }
         group.changed();
     }

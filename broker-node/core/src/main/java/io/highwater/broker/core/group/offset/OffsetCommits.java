@@ -93,7 +93,7 @@ public final class OffsetCommits {
         } else if (groups.mayGrow(group, growth(group, accepted))) {
             store(group, accepted, producer, request, response, caller);
         } else {
-            effects.reply(caller.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+            effects.reply(caller.token(), refusal(request, ErrorCode.INVALID_COMMIT_OFFSET_SIZE));
         }
     }
 

@@ -24,6 +24,17 @@ public record CommittedOffset(
                 value.topicId());
     }
 
+    /// An equal offset without its own copies of an empty note and of the other's topic id.
+    CommittedOffset sharing(CommittedOffset other) {
+        return new CommittedOffset(
+                offset,
+                leaderEpoch,
+                metadata.isEmpty() ? "" : metadata,
+                commitTimestampMs,
+                expireTimestampMs,
+                topicId.equals(other.topicId) ? other.topicId : topicId);
+    }
+
     /// Whether this says the same as a commit of less than `withinMs` before.
     boolean repeats(CommittedOffset earlier, long withinMs) {
         var sinceMs = commitTimestampMs - earlier.commitTimestampMs;

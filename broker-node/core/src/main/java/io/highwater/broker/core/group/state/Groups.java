@@ -18,6 +18,9 @@ public final class Groups {
     /// The time of a group that is first seen through a record without one.
     public static final long UNKNOWN_TIME = -1;
 
+    /// A new group must leave room for this part of what its owner holds, so that older groups can get members again.
+    private static final int RESERVE_DIVISOR = 10;
+
     private final Map<String, Group> byId = new LinkedHashMap<>();
 
     /// By producer id, where its open transaction has committed offsets.
@@ -62,7 +65,11 @@ public final class Groups {
 
     /// Whether the group's owner has room for so many more bytes, and for the group itself if it is new.
     public boolean mayGrow(Group group, long bytes) {
-        return budget.admits(group.owner(), charges.containsKey(group.id()) ? bytes : bytes + group.bytes());
+        return budget.admits(
+                group.owner(),
+                charges.containsKey(group.id())
+                        ? bytes
+                        : bytes + group.bytes() + budget.heldBy(group.owner()) / RESERVE_DIVISOR);
     }
 
     /// Tells the budget what has changed, and writes what waits; after each input.

@@ -16,7 +16,13 @@ import java.util.TreeMap;
 /// on their way to the log.
 public final class Offsets {
     /// What an offset takes on the heap without its note.
-    private static final int OFFSET_BYTES = 160;
+    private static final int OFFSET_BYTES = 104;
+
+    /// What a topic takes beside its offsets. Its name is shared with other groups.
+    private static final int TOPIC_BYTES = 120;
+
+    /// What a note takes without its characters.
+    private static final int NOTE_BYTES = 40;
 
     private static final int ORDINARY_ID_LENGTH = 250;
 
@@ -45,7 +51,7 @@ public final class Offsets {
 
     /// About what they take on the heap.
     long bytes() {
-        return bytes;
+        return bytes + (long) TOPIC_BYTES * committed.size();
     }
 
     /// By how much [#bytes] would grow with this offset. Not at all when it only moves on, also in a transaction.
@@ -57,7 +63,10 @@ public final class Offsets {
     }
 
     private long bytes(CommittedOffset offset) {
-        return bytesEach + 2L * offset.metadata().length();
+        return bytesEach
+                + (offset.metadata().isEmpty()
+                        ? 0
+                        : NOTE_BYTES + 2L * offset.metadata().length());
     }
 
     private long bytes(TopicPartition id) {
@@ -70,9 +79,10 @@ public final class Offsets {
 
     private void change(TopicPartition id, Runnable change) {
         long before = bytes(id);
+        int topicCount = committed.size();
         change.run();
         long growth = bytes(id) - before;
-        if (growth != 0) {
+        if (growth != 0 || topicCount != committed.size()) {
             bytes += growth;
             onResize.run();
         }
@@ -95,7 +105,15 @@ public final class Offsets {
     }
 
     private void set(TopicPartition id, CommittedOffset offset) {
-        committed.computeIfAbsent(id.topic(), _ -> new TreeMap<>()).put(id.partition(), offset);
+        var partitions = committed.get(id.topic());
+        if (partitions == null) {
+            partitions = new TreeMap<>();
+            committed.put(id.topic().intern(), partitions);
+        }
+        partitions.put(
+                id.partition(),
+                offset.sharing(
+                        partitions.isEmpty() ? offset : partitions.firstEntry().getValue()));
     }
 
     void putPending(long producerId, TopicPartition partition, CommittedOffset offset) {
