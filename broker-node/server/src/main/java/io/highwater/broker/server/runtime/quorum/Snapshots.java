@@ -176,8 +176,15 @@ public final class Snapshots {
     record Part(long size, ByteBuf bytes) {}
 
     /// Reads a part. Blocking.
+    ///
+    /// @throws IllegalStateException when a newer snapshot has replaced it meanwhile
     Part read(LogPosition snapshot, long position, int maxBytes) {
         try (LogFile file = disk.open(file(snapshot))) {
+            if (file.size() == 0) {
+                // Opening has made the file anew. A follower would install it as a snapshot without content.
+                disk.delete(file(snapshot));
+                throw new IllegalStateException("the snapshot %s is gone".formatted(snapshot));
+            }
             ByteBuf bytes = Unpooled.buffer();
             file.read(bytes, position, maxBytes);
             return new Part(file.size(), bytes);
