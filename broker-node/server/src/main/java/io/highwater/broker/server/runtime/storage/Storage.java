@@ -48,6 +48,10 @@ public final class Storage implements AutoCloseable {
     private final SecureRandom random;
     /// What was found at the start and has not been opened yet.
     private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
+    /// Further folders of a name, from other topics: one was made anew while a directory had failed. Only the metadata
+    /// tells which counts. Guarded by `placements`.
+    private final List<Namesake> namesakes = new ArrayList<>();
+
     private final Placements placements;
     private final Copies copies;
     /// What the logs knew when they were closed, for the next start.
@@ -55,6 +59,8 @@ public final class Storage implements AutoCloseable {
 
     /// A folder to open a log in.
     private record Folder(LogDirectory directory, Path path, LogState state, long highWatermark) {}
+
+    private record Namesake(LogDirectory directory, HostedPartition hosted) {}
 
     private Storage(LogDirectories directories, SecureRandom random) {
         this.directories = directories;
@@ -104,13 +110,29 @@ public final class Storage implements AutoCloseable {
             return;
         }
         content.copies().forEach(copy -> copies.found(copy, directory));
-        for (HostedPartition partition : content.partitions()) {
-            HostedPartition other = found.get(partition.partition());
-            if (other == null || isNewer(directory, partition, other)) {
-                found.put(partition.partition(), partition);
-                placements.put(partition.partition(), directory, partition.topicId());
-            }
+        content.partitions().forEach(partition -> take(directory, partition));
+    }
+
+    private void take(LogDirectory directory, HostedPartition partition) {
+        HostedPartition other = found.get(partition.partition());
+        if (other != null
+                && areOtherTopics(other.topicId(), partition.topicId())
+                && !isEitherMarked(directory, partition.partition())) {
+            namesakes.add(new Namesake(directory, partition));
+        } else if (other == null || isNewer(directory, partition, other)) {
+            found.put(partition.partition(), partition);
+            placements.put(partition.partition(), directory, partition.topicId());
         }
+    }
+
+    private static boolean areOtherTopics(Uuid one, Uuid other) {
+        return !one.equals(Uuid.ZERO) && !other.equals(Uuid.ZERO) && !one.equals(other);
+    }
+
+    /// Whether just one of two folders is marked as the successor of the other.
+    private boolean isEitherMarked(LogDirectory directory, TopicPartition partition) {
+        return directory.isSuccessor(partition)
+                != placements.of(partition).orElseThrow().directory().isSuccessor(partition);
     }
 
     /// A move that ended between its last two steps leaves the partition in both directories: the older one is deleted.
@@ -209,13 +231,8 @@ public final class Storage implements AutoCloseable {
 
     private Folder place(TopicPartition partition, Uuid topicId, boolean isNew) {
         synchronized (placements) {
+            setOlderTopicsAside(partition, topicId);
             HostedPartition hosted = found.get(partition);
-            if (hosted != null
-                    && !hosted.topicId().equals(Uuid.ZERO)
-                    && !hosted.topicId().equals(topicId)) {
-                setAside(partition, "it belongs to an older topic of the same name");
-                hosted = null;
-            }
             Optional<LogDirectory> known = placements.of(partition).map(Placements.Placement::directory);
             boolean isLost = known.isEmpty()
                     ? !directories.failed().isEmpty() && (!isNew || directories.hasFailedSuccessor(partition))
@@ -230,6 +247,28 @@ public final class Storage implements AutoCloseable {
                     ? create(partition, topicId, directory, isNew)
                     : new Folder(directory, hosted.path(), hosted.state(), hosted.highWatermark());
         }
+    }
+
+    private void setOlderTopicsAside(TopicPartition partition, Uuid topicId) {
+        String reason = "it belongs to an older topic of the same name";
+        HostedPartition hosted = found.get(partition);
+        if (hosted != null && areOtherTopics(hosted.topicId(), topicId)) {
+            setAside(partition, reason);
+        }
+        for (Namesake namesake : namesakesOf(partition)) {
+            if (namesake.hosted().topicId().equals(topicId)) {
+                take(namesake.directory(), namesake.hosted());
+            } else {
+                setAside(namesake.directory(), partition, reason);
+            }
+            namesakes.remove(namesake);
+        }
+    }
+
+    private List<Namesake> namesakesOf(TopicPartition partition) {
+        return namesakes.stream()
+                .filter(namesake -> namesake.hosted().partition().equals(partition))
+                .toList();
     }
 
     private Folder create(TopicPartition partition, Uuid topicId, LogDirectory directory, boolean isNew) {
@@ -301,6 +340,10 @@ public final class Storage implements AutoCloseable {
                 if (!isWanted.test(partition)) {
                     try {
                         setAside(partition, "it belongs to no topic");
+                        for (Namesake namesake : namesakesOf(partition)) {
+                            setAside(namesake.directory(), partition, "it belongs to no topic");
+                            namesakes.remove(namesake);
+                        }
                     } catch (DirectoryFaultException e) {
                         LOG.atError()
                                 .addKeyValue("partition", partition)
@@ -316,14 +359,19 @@ public final class Storage implements AutoCloseable {
 
     private void setAside(TopicPartition partition, String reason) {
         found.remove(partition);
-        placements.remove(partition).map(Placements.Placement::directory).ifPresent(directory -> {
-            placements.renamed(directory);
-            Path target = directory.setAside(partition, random);
-            LOG.atWarn()
-                    .addKeyValue("partition", partition)
-                    .addKeyValue("file", target)
-                    .log("a folder was set aside: {}; delete it if its data is not needed", reason);
-        });
+        placements
+                .remove(partition)
+                .map(Placements.Placement::directory)
+                .ifPresent(directory -> setAside(directory, partition, reason));
+    }
+
+    private void setAside(LogDirectory directory, TopicPartition partition, String reason) {
+        placements.renamed(directory);
+        Path target = directory.setAside(partition, random);
+        LOG.atWarn()
+                .addKeyValue("partition", partition)
+                .addKeyValue("file", target)
+                .log("a folder was set aside: {}; delete it if its data is not needed", reason);
     }
 
     /// Where is noted up to which offset the logs of a partition's directory are compacted.

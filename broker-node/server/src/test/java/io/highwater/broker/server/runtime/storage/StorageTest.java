@@ -16,6 +16,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The start after one of three log directories has failed.
 class StorageTest {
@@ -47,6 +49,22 @@ class StorageTest {
             lose(storage);
 
             assertThatThrownBy(() -> create(storage, 3)).isInstanceOf(DirectoryOfflineException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, one, two", "2, two, one"})
+    void ofTwoFoldersOfANameTheOneOfTheLivingTopicCounts(long living, String kept, String stray) {
+        try (Storage storage = open(new SystemDisk())) {
+            storage.directories().online(folder.resolve("one")).orElseThrow().create(ID, new Uuid(7, 1));
+            storage.directories().online(folder.resolve("two")).orElseThrow().create(ID, new Uuid(7, 2));
+        }
+
+        try (Storage storage = open(new SystemDisk())) {
+            create(storage, living);
+
+            assertThat(storage.pathOf(ID)).contains(folder.resolve(kept));
+            assertThat(folder.resolve(stray).resolve(ID.toString())).doesNotExist();
         }
     }
 
