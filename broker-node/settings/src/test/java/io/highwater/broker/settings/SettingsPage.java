@@ -1,17 +1,20 @@
 package io.highwater.broker.settings;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Writes the table of settings as a page for people.
 final class SettingsPage {
     private static final String BEGINNING = """
         # Settings of the broker
 
-        Every key that the broker knows, with its default. The names are Apache Kafka's; keys that begin with `highwater.`, and
+        Every key that the broker knows. The names are Apache Kafka's; keys that begin with `highwater.`, and
         `flush.mode`, are the broker's own.
 
         | scope | where it is set |
@@ -57,7 +60,7 @@ final class SettingsPage {
                 Effect.NONE);
         writer.others(
                 "Not available",
-                "Of these only the default is accepted: a node that is asked for more does not start.",
+                "Of these only Apache Kafka's default is accepted: a node that is asked for more does not start.",
                 Effect.UNAVAILABLE);
         return writer.page.toString();
     }
@@ -102,30 +105,28 @@ final class SettingsPage {
     }
 
     private void others(String title, String explanation, Effect effect) {
-        page.append("\n## ").append(title).append("\n\n").append(explanation).append("\n");
-        for (Section section : Settings.sections()) {
-            var settings = new ArrayList<Setting<?>>();
-            for (Setting<?> setting : section.settings()) {
-                settings.add(setting);
-                setting.synonyms()
-                        .forEach(synonym -> settings.add(
-                                Settings.ofBrokers().find(synonym.key()).orElseThrow()));
-            }
-            var rows = rows(settings, setting -> setting.effect() == effect, SettingsPage::other);
-            if (!rows.isEmpty()) {
-                page.append("\n### ").append(section.title()).append("\n\n");
-                table(List.of("setting", "default", "scope", "what it is for", "why not here"), rows);
-            }
-        }
+        page.append("\n## ").append(title).append("\n\n").append(explanation).append("\n\n");
+        var byReason = Settings.sections().stream()
+                .flatMap(section -> section.settings().stream())
+                .flatMap(SettingsPage::withSynonyms)
+                .filter(setting -> setting.effect() == effect)
+                .collect(Collectors.groupingBy(
+                        Setting::because,
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                                setting -> code(setting.name()), Collectors.toCollection(LinkedHashSet::new))));
+        table(
+                List.of("reason", "settings"),
+                byReason.entrySet().stream()
+                        .map(group -> List.of(group.getKey(), String.join(", ", group.getValue())))
+                        .toList());
     }
 
-    private static List<String> other(Setting<?> setting) {
-        return List.of(
-                code(setting.name()),
-                defaultOf(setting),
-                setting.scope().words(),
-                setting.sentence(),
-                setting.because());
+    private static Stream<Setting<?>> withSynonyms(Setting<?> setting) {
+        return Stream.concat(
+                Stream.of(setting),
+                setting.synonyms().stream()
+                        .map(synonym -> Settings.ofBrokers().find(synonym.key()).orElseThrow()));
     }
 
     private static List<List<String>> rows(

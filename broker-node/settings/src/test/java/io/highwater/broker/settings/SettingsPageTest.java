@@ -25,6 +25,6 @@ class SettingsPageTest {
     void thePageNamesEverySetting() {
         String page = SettingsPage.write();
 
-        assertThat(SettingsTest.all()).allSatisfy(setting -> assertThat(page).contains("| `" + setting.name() + "` |"));
+        assertThat(SettingsTest.all()).allSatisfy(setting -> assertThat(page).contains("`" + setting.name() + "`"));
     }
 }
