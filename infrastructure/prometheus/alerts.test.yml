@@ -57,6 +57,19 @@ tests:
               summary: "no majority of the brokers: topics and leaders cannot change"
               look: docs/broker/operations.md, A broker is down
 
+  - name: one broker waits for its vote, and another is cut off
+    interval: 15s
+    input_series:
+      - {series: 'highwater_quorum_standing{service="broker-1", state="awaiting_vote"}', values: 1x4 0x8}
+      - {series: 'highwater_quorum_standing{service="broker-2", state="no_quorum"}', values: 0x4 1x8}
+    promql_expr_test:
+      - expr: group by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples: [{labels: '{alertname="VoterWithoutVote", service="broker-1"}', value: 1}]
+      - expr: group by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="BrokerOutsideQuorum", service="broker-2"}', value: 1}]
+
   - name: too few replicas are in sync, though the brokers have a majority
     interval: 15s
     input_series:

@@ -257,6 +257,22 @@ groups:
           summary: "no majority of the brokers: topics and leaders cannot change"
           look: "docs/broker/operations.md, A broker is down"
 
+      - alert: BrokerOutsideQuorum
+        expr: highwater_quorum_standing{state="no_quorum"} == 1 unless on () ALERTS{alertstate="firing", alertname="NoController"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.service }} does not reach the leader of the quorum"
+          look: "docs/broker/operations.md, A broker is down"
+
+      - alert: VoterWithoutVote
+        expr: highwater_quorum_standing{state="awaiting_vote"} == 1
+        for: 15s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} has a new disk and no vote yet: keep the other voters running"
+          look: "docs/broker/operations.md, Replacing a disk"
+
       - alert: AcknowledgedRecordsLost
         expr: sum by (service) (increase(highwater_replica_lost_records_total[1h])) > 0
         labels: {severity: critical}

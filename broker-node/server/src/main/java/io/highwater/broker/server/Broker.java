@@ -20,6 +20,7 @@ import io.highwater.broker.server.net.Listeners;
 import io.highwater.broker.server.net.PeerConnections;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.controller.Registration;
+import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.shard.BackgroundThreads;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.storage.Storage;
@@ -39,8 +40,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,7 +192,7 @@ public final class Broker implements AutoCloseable {
         registry.kafka(new IdleTime(loops::threadIds, startNs)::read);
         registry.families(new GroupGauges(node.parts(), peers)::read);
         registry.families(JvmMetrics::read);
-        showStatus(node.parts(), node.storage(), listeners);
+        showStatus(node.parts(), node.storage(), listeners, node.quorum());
         node.ended().thenAccept(this::giveUp);
     }
 
@@ -265,7 +268,7 @@ public final class Broker implements AutoCloseable {
         failure.complete(reason);
     }
 
-    private void showStatus(Node node, Storage storage, Listeners listeners) {
+    private void showStatus(Node node, Storage storage, Listeners listeners, Quorum quorum) {
         int port = config.get(Settings.HTTP_PORT);
         if (port < 0) {
             return;
@@ -273,9 +276,11 @@ public final class Broker implements AutoCloseable {
         var gauges = new NodeGauges(node, storage, listeners);
         gauges.register(registry);
         new ReplicationGauges(node).register(registry);
+        Supplier<Optional<String>> health = () -> Stream.concat(quorum.problem().stream(), gauges.problem().stream())
+                .reduce((one, other) -> one + "; " + other);
         try {
-            statusPage = keep(new StatusPage(
-                    new InetSocketAddress(config.get(Settings.HTTP_HOST), port), registry, gauges::problem));
+            statusPage =
+                    keep(new StatusPage(new InetSocketAddress(config.get(Settings.HTTP_HOST), port), registry, health));
         } catch (IOException e) {
             String problem =
                     "cannot serve metrics on %s:%s: %s; choose another port with highwater.http.port, or -1 for none"

@@ -214,6 +214,11 @@ public final class BrokerNode implements AutoCloseable {
                 ClientQuotas.meterBudget(node.limits(), node.shards()));
     }
 
+    /// This node's part in the quorum; only after [#start].
+    public Quorum quorum() {
+        return quorum.orElseThrow();
+    }
+
     /// The value of a setting that may be changed while the node runs.
     <T> T live(Setting<T> setting) {
         return live.get(setting);

@@ -204,8 +204,7 @@ class ClusterIT {
     }
 
     @Test
-    void aNodeThatLostItsMetadataFollowsWithoutAVoteUntilItIsGivenOne()
-            throws ExecutionException, InterruptedException, IOException {
+    void aNodeThatLostItsMetadataGetsItsVoteBack() throws ExecutionException, InterruptedException, IOException {
         try (Admin admin = cluster.admin(1)) {
             // The log names the disks as soon as all voters have been seen together.
             await().atMost(Duration.ofSeconds(30))
@@ -216,14 +215,8 @@ class ClusterIT {
 
             cluster.start(List.of(3));
 
-            QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
-            assertThat(quorum.observers()).extracting(ReplicaState::replicaId).containsExactly(3);
-            Uuid now = quorum.observers().getFirst().replicaDirectoryId();
-            assertThat(now).isNotEqualTo(former);
-            admin.removeRaftVoter(3, former).all().get();
-            var place = new RaftVoterEndpoint("PLAINTEXT", "127.0.0.1", cluster.port(3));
-            admin.addRaftVoter(3, now, Set.of(place)).all().get();
-            assertThat(directoryOf(admin, 3)).isEqualTo(now);
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(directoryOf(admin, 3)).isNotIn(former, Uuid.ONE_UUID));
         }
     }
 

@@ -33,7 +33,7 @@ class DamagedMetadataIT {
     private Path directory;
 
     @Test
-    void aVoterWhoseMetadataIsDamagedFollowsWithoutAVote()
+    void aVoterWhoseMetadataIsDamagedVotesAgainWithAnotherDirectory()
             throws ExecutionException, InterruptedException, IOException {
         try (var cluster = new RunningCluster(directory, 3, Map.of());
                 Admin admin = cluster.admin(1)) {
@@ -43,15 +43,21 @@ class DamagedMetadataIT {
                             .noneMatch(voter -> voter.replicaDirectoryId().equals(Uuid.ZERO_UUID)));
             create(admin, "first");
             create(admin, "second");
+            var former =
+                    voters(admin).stream().map(ReplicaState::replicaDirectoryId).toList();
             cluster.stop(3);
             damage(directory.resolve("node-3"), "second");
             Files.delete(directory.resolve("node-3/.kafka_cleanshutdown"));
 
             cluster.start(List.of(3));
 
-            assertThat(admin.describeMetadataQuorum().quorumInfo().get().observers())
-                    .extracting(ReplicaState::replicaId)
-                    .containsExactly(3);
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(voters(admin))
+                            .filteredOn(voter -> voter.replicaId() == 3)
+                            .singleElement()
+                            .extracting(ReplicaState::replicaDirectoryId)
+                            .isNotIn(former)
+                            .isNotEqualTo(Uuid.ONE_UUID));
             try (Admin damaged = cluster.admin(3)) {
                 assertThat(damaged.listTopics().names().get()).contains("first", "second");
             }

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /// What the leader of an epoch knows of the other replicas: how far they have the log, and when they last fetched.
@@ -21,6 +20,10 @@ public final class Leadership {
     private final long startOffset;
     private final RaftSettings settings;
     private final Map<Integer, Progress> progress = new HashMap<>();
+    /// When each voter last fetched with the disk that it votes with, by node.
+    private final Map<Integer, Long> voterHeardMs = new HashMap<>();
+
+    private final long startMs;
     private VoterSet voters;
     private long quorumDeadlineMs;
     private long announceAtMs;
@@ -60,6 +63,7 @@ public final class Leadership {
         this.settings = settings;
         this.quorumDeadlineMs = nowMs + patienceMs();
         this.announceAtMs = nowMs;
+        this.startMs = nowMs;
     }
 
     /// Half as long again as a follower waits: when we give up, no follower considers us the leader any more.
@@ -87,7 +91,10 @@ public final class Leadership {
         if (progress.size() >= MAX_REPLICAS && !progress.containsKey(replica.id()) && !voters.contains(replica)) {
             return;
         }
-        Progress before = progress.getOrDefault(replica.id(), Progress.unknown(replica));
+        if (voters.contains(replica)) {
+            voterHeardMs.put(replica.id(), nowMs);
+        }
+        Progress before = find(replica);
         progress.put(replica.id(), before.fetched(replica, offset, leaderEnd, nowMs));
         if (before.lastFetchMs() >= 0) {
             slowestMs = Math.max(nowMs - before.lastFetchMs(), slowestMs / 2);
@@ -135,8 +142,16 @@ public final class Leadership {
         return find(voter).replica();
     }
 
-    Optional<Progress> progressOf(int id) {
-        return Optional.ofNullable(progress.get(id));
+    /// Whether a replica has had the whole log a moment ago.
+    boolean isCaughtUp(ReplicaKey replica, long nowMs) {
+        long caughtUpMs = find(replica).lastCaughtUpMs();
+        return caughtUpMs != -1 && caughtUpMs >= nowMs - settings.fetchTimeoutMs();
+    }
+
+    /// Whether a voter has been silent for a fetch timeout, and a majority has gone on without it since.
+    boolean doesWithout(int voter) {
+        return voter != self
+                && hasMajoritySince(voterHeardMs.getOrDefault(voter, startMs) + settings.patienceMs(slowestMs));
     }
 
     /// All replicas that fetch, except ourselves.

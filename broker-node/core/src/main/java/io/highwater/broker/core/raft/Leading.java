@@ -94,6 +94,7 @@ final class Leading {
         hear(fetch.replica(), fetch.offset(), nowMs);
         advance();
         nameDirectories();
+        restoreVote(fetch.replica(), nowMs);
         var question = new ParkedFetches.Parked(token, fetch, nowMs + settings.fetchMaxWaitMs());
         if (fetch.offset() < end.offset() || fetch.highWatermark() < replica.highWatermark()) {
             answer(question);
@@ -178,6 +179,23 @@ final class Leading {
         }
     }
 
+    /// A voter that has come back with another disk gets its vote in two changes: the old disk goes, then the new
+    /// one comes. With one change, a majority with the old disk and one with the new need not overlap. The node
+    /// stays among the voters in between, so that the next leader finishes the work.
+    ///
+    /// While the old disk still fetches, the newcomer is a second process with its id, and gets nothing.
+    private void restoreVote(ReplicaKey returned, long nowMs) {
+        Voter voter = replica.voters().voter(returned.id()).orElse(null);
+        if (voter == null || voter.key().matches(returned) || !maySettle() || !leadership.isCaughtUp(returned, nowMs)) {
+            return;
+        }
+        if (voter.key().isVacant()) {
+            change(NO_CLIENT, replica.voters().with(new Voter(returned, voter.endpoints())));
+        } else if (leadership.doesWithout(returned.id())) {
+            change(NO_CLIENT, replica.voters().with(new Voter(returned.vacated(), voter.endpoints())));
+        }
+    }
+
     /// One change after the other, and none before the epoch has committed something: an older change could still come
     /// back (Ongaro 2015).
     private boolean maySettle() {
@@ -190,12 +208,8 @@ final class Leading {
             refuse(token, ErrorCode.DUPLICATE_VOTER, "node %s votes already; remove that voter first".formatted(id));
             return;
         }
-        boolean isCaughtUp = leadership
-                .progressOf(id)
-                .filter(known -> known.replica().matches(voter.key()))
-                .filter(known -> known.lastCaughtUpMs() >= nowMs - settings.fetchTimeoutMs())
-                .isPresent();
-        if (!isCaughtUp) {
+
+        if (!leadership.isCaughtUp(voter.key(), nowMs)) {
             refuse(
                     token,
                     ErrorCode.REQUEST_TIMED_OUT,

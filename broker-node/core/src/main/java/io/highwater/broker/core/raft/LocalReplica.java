@@ -11,6 +11,7 @@ final class LocalReplica {
     private final VoterHistory voters;
     private long flushed;
     private long highWatermark;
+    private boolean hasCaughtUp;
 
     /// The log at the start was read from the disk, so it is durable.
     LocalReplica(ReplicaKey key, VoterSet configured, RaftLog log) {
@@ -50,9 +51,23 @@ final class LocalReplica {
     }
 
     /// Whether this replica may become the leader. A removed voter is still needed as long as the others may not
-    /// know of its removal, because only its log may be long enough (Ongaro 2014, §4.2.2).
+    /// know of its removal, because only its log may be long enough (Ongaro 2014, §4.2.2). Not so one whose place
+    /// is kept for another disk: it would count as that one.
     boolean mayLead() {
-        return isVoter() || (!areVotersSettled() && voters.previous().contains(key));
+        return isVoter() || (!areVotersSettled() && voters.previous().contains(key) && !isNodeAVoter());
+    }
+
+    private boolean isNodeAVoter() {
+        return voters().voter(key.id()).isPresent();
+    }
+
+    /// While there is a quorum.
+    Standing standing() {
+        if (!hasCaughtUp) {
+            return Standing.CATCHING_UP;
+        }
+        boolean hasVote = isVoter() && votersAt(highWatermark).contains(key);
+        return isNodeAVoter() && !hasVote ? Standing.AWAITING_VOTE : Standing.SOUND;
     }
 
     /// Everything before it is on stable storage.
@@ -117,6 +132,7 @@ final class LocalReplica {
     /// @return whether this was not known before
     boolean commit(long offset) {
         long committed = Math.min(offset, end().offset());
+        hasCaughtUp |= offset > 0 && committed == offset;
         if (committed <= highWatermark) {
             return false;
         }

@@ -553,6 +553,13 @@ public final class Raft {
                 .isPresent();
     }
 
+    /// Whether this replica does its part now.
+    public Standing standing() {
+        boolean hasQuorum =
+                role instanceof Role.Leader || (role instanceof Role.Follower follower && follower.hasHeard());
+        return hasQuorum ? replica.standing() : Standing.NO_QUORUM;
+    }
+
     /// The voters, as far as the log here tells.
     public VoterSet voters() {
         return replica.voters();

@@ -28,7 +28,8 @@ final class VoterHistory {
     void startAnew(long offset, VoterSet voters) {
         byOffset.clear();
         if (!voters.isEmpty()) {
-            byOffset.put(offset, voters);
+            // Within the snapshot: they are committed, and no truncation takes them back.
+            byOffset.put(offset - 1, voters);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.highwater.broker.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +39,20 @@ class QuorumSimulationTest {
     @Tag("full")
     void theSameHoldsForMoreSeeds(long seed) {
         neverLosesWhatIsCommittedAndAgreesInTheEnd(seed);
+    }
+
+    @Test
+    void disksThatChangeAtAnyMomentNeverLoseWhatIsCommitted() {
+        int changes = seeds().mapToInt(seed -> {
+                    var quorum = new SimulatedQuorum(seed, RaftSettings.DEFAULT);
+                    assertThatCode(() -> quorum.runRecklessly(30_000))
+                            .as("seed %s", seed)
+                            .doesNotThrowAnyException();
+                    return quorum.disksChanged();
+                })
+                .sum();
+
+        assertThat((long) changes).isGreaterThanOrEqualTo(seeds().count() / 2);
     }
 
     /// On a machine that has no time, answers come when the candidate has given up already.

@@ -11,6 +11,9 @@ import java.util.TreeMap;
 final class SafetyCheck {
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final TreeMap<Long, SimulatedLog.Entry> committed = new TreeMap<>();
+    /// By offset, the epoch in which it was committed: that may be later than its own.
+    private final Map<Long, Integer> committedIn = new HashMap<>();
+
     private final Map<Integer, Election> elections = new HashMap<>();
     private final Map<Integer, Long> highWatermarks = new HashMap<>();
 
@@ -34,7 +37,12 @@ final class SafetyCheck {
         require(other == null || other == node, "both %s and %s lead epoch %s", other, node, epoch);
         committed.tailMap(log.startOffset()).forEach((offset, entry) -> {
             boolean isThere = offset < log.end().offset() && entry.equals(log.entry(offset));
-            require(isThere || entry.epoch() >= epoch, "node %s leads epoch %s without %s", node, epoch, entry);
+            require(
+                    isThere || committedIn.get(offset) >= epoch,
+                    "node %s leads epoch %s without %s",
+                    node,
+                    epoch,
+                    entry);
         });
     }
 
@@ -45,6 +53,7 @@ final class SafetyCheck {
         for (long offset = log.startOffset(); offset < highWatermark; offset++) {
             SimulatedLog.Entry entry = log.entry(offset);
             SimulatedLog.Entry known = committed.putIfAbsent(offset, entry);
+            committedIn.putIfAbsent(offset, log.entry(highWatermark - 1).epoch());
             require(known == null || known.equals(entry), "node %s has %s at %s, not %s", node, entry, offset, known);
         }
         if (log.startOffset() > 0) {

@@ -1,5 +1,6 @@
 package io.highwater.broker.core.raft;
 
+import io.highwater.broker.protocol.Uuid;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -14,9 +15,13 @@ final class SimulatedNode {
     SimulatedLog log = new SimulatedLog();
     private Election onDisk = Election.NONE;
     private @Nullable Raft raft;
+    private @Nullable Disk formerDisk;
+    private boolean remembersDisks;
     private int incarnation;
     private long pausedUntilMs;
     private long nextTickMs = Long.MAX_VALUE;
+
+    private record Disk(ReplicaKey key, SimulatedLog log, Election election) {}
 
     SimulatedNode(ReplicaKey key, SimulatedQuorum quorum, RandomGenerator random) {
         this.key = key;
@@ -63,11 +68,21 @@ final class SimulatedNode {
     }
 
     /// Of a node that is down.
-    void loseDisk(ReplicaKey withNewDisk) {
-        key = withNewDisk;
-        log = new SimulatedLog();
-        onDisk = Election.NONE;
+    void changeDisk(Uuid newId, boolean prefersFormer) {
+        Disk next = prefersFormer && formerDisk != null
+                ? formerDisk
+                : new Disk(new ReplicaKey(key.id(), newId), new SimulatedLog(), Election.NONE);
+        formerDisk = new Disk(key, log, onDisk);
+        key = next.key();
+        log = next.log();
+        onDisk = next.election();
+        remembersDisks = false;
         quorum.check().lostDisk(key.id());
+    }
+
+    /// Whether its disk has, for good, a set of voters that names their disks.
+    boolean remembersDisks() {
+        return remembersDisks;
     }
 
     /// Whether these are the voters according to this node, and nothing can make it forget them.
@@ -89,6 +104,7 @@ final class SimulatedNode {
             return;
         }
         carryOut(raft.on(event, quorum.nowMs()));
+        remembersDisks |= log.isDurable() && raft.votersAt(raft.highWatermark()).namesDirectories();
         requestTick();
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /// Five nodes, three of them voters at first, in virtual time: messages are delayed, lost, doubled and
 /// overtake each other, links break one way or both, processes crash and stand still, snapshots take the
-/// place of the log and voters come and go. The seed decides everything.
+/// place of the log, disks are replaced and put back, and voters come and go. The seed decides everything.
 final class SimulatedQuorum {
     private static final int NODES = 5;
     private static final int VOTERS = 3;
@@ -27,7 +27,7 @@ final class SimulatedQuorum {
     private final Map<Long, Question> questions = new HashMap<>();
     private final Set<Link> broken = new HashSet<>();
     private final VoterSet configured;
-    private Optional<SimulatedNode> replaced = Optional.empty();
+    private int disksChanged;
     private long nowMs;
     private long taskCount;
     private long tokenCount;
@@ -37,6 +37,7 @@ final class SimulatedQuorum {
     private int slownessMs;
     private boolean isCalm;
     private boolean forgetsVotes;
+    private boolean isReckless;
 
     private record Task(long atMs, long number, Runnable action) implements Comparable<Task> {
         @Override
@@ -96,20 +97,32 @@ final class SimulatedQuorum {
         tasks.add(new Task(Math.max(ms, nowMs), taskCount++, action));
     }
 
-    /// Trouble for a while, then calm: by its end there is a leader and every node has all records.
-    void run(long troubleMs, long calmMs) {
+    /// Disks change without a wait for their votes. That may end the quorum, but never its safety.
+    void runRecklessly(long troubleMs) {
+        isReckless = true;
+        runInTrouble(troubleMs);
+    }
+
+    private void runInTrouble(long troubleMs) {
         nodes.values().forEach(SimulatedNode::start);
         write();
         make(this::trouble, 400);
         make(this::changeVoters, 3_000);
         make(this::takeSnapshot, 2_000);
-        make(this::loseDisk, 10_000);
+        make(this::changeDisk, isReckless ? 700 : 2_000);
         runUntil(troubleMs);
+    }
+
+    /// Trouble for a while, then calm: by its end there is a leader, every node has all records and every voter its
+    /// vote.
+    void run(long troubleMs, long calmMs) {
+        runInTrouble(troubleMs);
         isCalm = true;
         broken.clear();
         nodes.values().stream().filter(node -> !node.isUp()).forEach(SimulatedNode::start);
         runUntil(troubleMs + calmMs);
         requireAgreement();
+        SafetyCheck.require(isWhole(), "a voter has not got its vote back: %s", check.committedVoters());
         requireSilence(3_000);
     }
 
@@ -298,31 +311,47 @@ final class SimulatedQuorum {
         });
     }
 
-    /// A voter comes back with an empty disk. One may, once all know with which disk each of them votes.
-    private void loseDisk() {
+    /// A node comes back with an empty disk, or with its former one. One may, once the others know that disks vote.
+    private void changeDisk() {
         SimulatedNode node = anyNode();
-        boolean isSafe = check.committedVoters()
-                .filter(voters -> voters.size() >= VOTERS && voters.contains(node.key()))
-                .filter(voters -> nodes.values().stream().allMatch(other -> other.knows(voters)))
-                .isPresent();
-        if (replaced.isEmpty() && isSafe) {
-            replaced = Optional.of(node);
+        boolean isSafe = isReckless
+                ? nodes.values().stream().allMatch(SimulatedNode::remembersDisks)
+                : isWhole() && node.raft().voters().size() >= VOTERS;
+        if (isSafe) {
             crash(node);
-            node.loseDisk(new ReplicaKey(node.key().id(), new Uuid(8, node.key().id())));
+            node.changeDisk(new Uuid(8, ++disksChanged), random.nextInt(3) == 0);
+            if (random.nextBoolean()) {
+                node.start();
+            }
         }
     }
 
-    /// After a disk was lost, an operator has only that node in mind: all others are needed.
+    /// Whether each voter has the disk that it votes with, and all know that.
+    private boolean isWhole() {
+        return check.committedVoters()
+                .filter(this::haveTheirDisks)
+                .filter(voters -> nodes.values().stream().allMatch(other -> other.knows(voters)))
+                .isPresent();
+    }
+
+    private boolean haveTheirDisks(VoterSet voters) {
+        return voters.voters().stream()
+                .map(Voter::key)
+                .allMatch(key -> node(key.id()).key().matches(key));
+    }
+
+    /// While a voter waits for its vote, all others are needed.
     private void changeVoters() {
-        SimulatedNode subject = replaced.orElseGet(this::anyNode);
+        SimulatedNode subject = anyNode();
         for (SimulatedNode node : nodes.values()) {
             if (node.isRunning() && node.raft().leadership().isPresent()) {
                 Optional<Voter> voter = node.raft().voters().voter(subject.key().id());
                 VoterChange change = voter.<VoterChange>map(known -> new VoterChange.Remove(known.key()))
-                        .orElseGet(() -> new VoterChange.Add(new Voter(subject.key(), List.of())));
-                if (replaced.isPresent()
-                        && voter.filter(known -> known.key().equals(subject.key()))
-                                .isPresent()) {
+                        .orElseGet(() -> new VoterChange.Add(
+                                new Voter(subject.key(), List.of(new Voter.Endpoint("CONTROLLER", "host", 9093)))));
+                if (!isReckless
+                        && !haveTheirDisks(
+                                node.raft().voters().without(subject.key().id()))) {
                     return;
                 }
                 node.deliver(new RaftEvent.ChangeVoters(tokenCount++, change), node.incarnation());
@@ -348,6 +377,10 @@ final class SimulatedQuorum {
             throw new AssertionError("no node " + id);
         }
         return node;
+    }
+
+    int disksChanged() {
+        return disksChanged;
     }
 
     /// How much was committed: a run in which nothing happens proves nothing.

@@ -2,6 +2,7 @@ package io.highwater.broker.server.gauges;
 
 import io.highwater.broker.core.controller.BrokerImage;
 import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.raft.Standing;
 import io.highwater.broker.server.metrics.KafkaMetric;
 import io.highwater.broker.server.metrics.KafkaName;
 import io.highwater.broker.server.metrics.MetricRegistry;
@@ -11,9 +12,11 @@ import io.highwater.broker.server.runtime.controller.ControllerHost;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// Figures of the quorum and of the cluster's members, read when the page is requested. Only on the page's own thread,
 /// which may wait.
@@ -35,6 +38,10 @@ public record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
         gauge(registry, "voters", "Nodes that vote.", status -> status.voters().size());
         gauge(registry, "high_watermark", "Committed records of the metadata log.", QuorumStatus::highWatermark);
         gauge(registry, "log_end_offset", "Records of the metadata log on this node.", QuorumStatus::nextOffset);
+        registry.gauge(
+                "highwater_quorum_standing",
+                "Whether this node does its part in the quorum: 1 for its present state, else 0.",
+                this::standing);
         registry.gauge("highwater_brokers", "Brokers of the cluster by state.", () -> {
             long active = metadata.image().brokers().values().stream()
                     .filter(BrokerImage::isActive)
@@ -45,6 +52,13 @@ public record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
                             Sample.label("state", "fenced"),
                             metadata.image().brokers().size() - active));
         });
+    }
+
+    private List<Sample> standing() {
+        Standing now = host.quorum().standing();
+        return Stream.of(Standing.values())
+                .map(one -> new Sample(Sample.label("state", one.name().toLowerCase(Locale.ROOT)), one == now ? 1 : 0))
+                .toList();
     }
 
     /// Dashboards add up the nodes, so only the active controller counts what the cluster has.

@@ -46,27 +46,22 @@ final class OwnVote {
     }
 
     /// More of the log is committed.
-    void compare() {
-        compareDirectory();
+    void compare(VoterSet committed) {
+        compareDirectory(committed);
         comparePlace();
     }
 
     /// A node with an empty disk must not vote as if it knew what was decided before.
-    private void compareDirectory() {
-        Optional<ReplicaKey> voted =
-                voters.get().voter(self.id()).map(Voter::key).filter(key -> !key.matches(self));
-        if (voted.isPresent() && !isLost) {
-            LOG.atError()
+    private void compareDirectory(VoterSet committed) {
+        boolean wasLost = isLost;
+        isLost = committed.voter(self.id()).isPresent() && !committed.contains(self);
+        if (isLost && !wasLost) {
+            LOG.atWarn()
                     .addKeyValue("node", self.id())
-                    .log(
-                            "this node has voted with another metadata directory and follows without a vote now; if"
-                                    + " that directory is lost, run kafka-metadata-quorum remove-controller"
-                                    + " --controller-id {} --controller-directory-id {} and then add-controller for"
-                                    + " this node",
-                            self.id(),
-                            voted.get().directoryId());
+                    .log("this node has a new metadata directory; it gets its vote back when it has caught up");
+        } else if (wasLost && committed.contains(self)) {
+            LOG.atInfo().addKeyValue("node", self.id()).log("this node votes again");
         }
-        isLost = voted.isPresent();
     }
 
     /// Others ask a voter for its vote where the log says that it is.

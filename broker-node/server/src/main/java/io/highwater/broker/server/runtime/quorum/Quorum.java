@@ -9,6 +9,7 @@ import io.highwater.broker.core.raft.RaftRequest;
 import io.highwater.broker.core.raft.RaftResponse;
 import io.highwater.broker.core.raft.RaftSettings;
 import io.highwater.broker.core.raft.ReplicaKey;
+import io.highwater.broker.core.raft.Standing;
 import io.highwater.broker.core.raft.Voter;
 import io.highwater.broker.core.raft.VoterChange;
 import io.highwater.broker.core.raft.VoterSet;
@@ -166,6 +167,24 @@ public final class Quorum {
         });
     }
 
+    /// Whether this node does its part now.
+    public Standing standing() {
+        return loop.standing();
+    }
+
+    /// What this node waits for, in words for an operator; empty when its [#standing] is sound.
+    public Optional<String> problem() {
+        return switch (standing()) {
+            case NO_QUORUM -> Optional.of("this node has no quorum: it must reach a majority of the voters");
+            case CATCHING_UP -> Optional.of("this node is copying the metadata log from the leader of the quorum");
+            case AWAITING_VOTE ->
+                Optional.of(
+                        "this node has a new metadata directory and waits for its vote in the quorum; keep the other"
+                                + " voters running");
+            case SOUND -> Optional.empty();
+        };
+    }
+
     /// How things stand.
     public CompletionStage<QuorumStatus> status() {
         return shard.ask(() -> CompletableFuture.completedFuture(new QuorumStatus(
@@ -255,7 +274,7 @@ public final class Quorum {
             case RaftEffect.ReplySnapshot(long token, int epoch, LogPosition snapshot, long position) ->
                 replySnapshot(token, epoch, snapshot, position);
             case RaftEffect.Committed(long offset) -> {
-                ownVote.compare();
+                ownVote.compare(raft.votersAt(offset));
                 listener.committed(offset);
             }
             case RaftEffect.Leader(int epoch, OptionalInt leaderId) -> {

@@ -4,6 +4,7 @@ import io.highwater.broker.core.raft.Election;
 import io.highwater.broker.core.raft.Raft;
 import io.highwater.broker.core.raft.RaftEffect;
 import io.highwater.broker.core.raft.RaftEvent;
+import io.highwater.broker.core.raft.Standing;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.runtime.shard.Background;
@@ -40,6 +41,7 @@ final class RaftLoop {
     private boolean isWorking;
     private boolean hasResigned;
     private boolean hasEnded;
+    private volatile Standing standing = Standing.NO_QUORUM;
     private Optional<CompletableFuture<Void>> stopping = Optional.empty();
 
     /// An event, and what holds the bytes that it brought.
@@ -130,6 +132,7 @@ final class RaftLoop {
     private void take(Arrival arrival) {
         try {
             effects.addAll(raft.on(arrival.event(), shard.monotonicMs()));
+            standing = raft.standing();
         } finally {
             arrival.bytes().release();
         }
@@ -193,6 +196,11 @@ final class RaftLoop {
         }
     }
 
+    /// After the last event; from any thread.
+    Standing standing() {
+        return standing;
+    }
+
     // --- the end
 
     /// Whether this replica takes no part any more.
@@ -235,6 +243,7 @@ final class RaftLoop {
 
     private void end() {
         hasEnded = true;
+        standing = Standing.NO_QUORUM;
         flush.stop();
         cancelTick();
     }

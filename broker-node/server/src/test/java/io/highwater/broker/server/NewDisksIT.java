@@ -1,0 +1,81 @@
+package io.highwater.broker.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An operator replaces the disks of all voters, guided by `/health`.
+@Tag("full")
+class NewDisksIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    @Test
+    void theQuorumOutlivesItsDisksAndANodeWithoutItIsNotUp(@TempDir Path directory) throws Exception {
+        try (var cluster = new RunningCluster(directory, 3, Map.of("highwater.http.port", "0"))) {
+            try (Admin admin = cluster.admin(1)) {
+                admin.createTopics(List.of(new NewTopic("kept", 1, (short) 3)))
+                        .all()
+                        .get();
+            }
+
+            for (int node : NODES) {
+                awaitWhole(cluster);
+                cluster.stop(node);
+                Files.move(directory.resolve("node-" + node), directory.resolve("old-" + node));
+                cluster.start(List.of(node));
+            }
+            awaitWhole(cluster);
+
+            cluster.stop(1);
+            try (Admin admin = cluster.admin(3)) {
+                admin.createTopics(List.of(new NewTopic("later", 1, (short) 2)))
+                        .all()
+                        .get();
+                assertThat(admin.listTopics().names().get()).contains("kept");
+            }
+            cluster.stop(2);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(page(cluster, 3, "health")).contains("DOWN", "no quorum"));
+            assertThat(page(cluster, 3, "metrics")).contains("highwater_quorum_standing{state=\"no_quorum\"} 1");
+        }
+    }
+
+    private static void awaitWhole(RunningCluster cluster) {
+        try (Admin admin = cluster.admin(1)) {
+            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                for (int node : NODES) {
+                    assertThat(page(cluster, node, "health")).contains("UP");
+                }
+                var topic = admin.describeTopics(List.of("kept"))
+                        .allTopicNames()
+                        .get()
+                        .get("kept");
+                assertThat(topic.partitions().getFirst().isr()).hasSize(3);
+            });
+        }
+    }
+
+    private static String page(RunningCluster cluster, int node, String name) throws Exception {
+        var uri = URI.create(
+                "http://127.0.0.1:%s/%s".formatted(cluster.node(node).httpPort().orElseThrow(), name));
+        try (var client = HttpClient.newHttpClient()) {
+            return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
+        }
+    }
+}
