@@ -26,18 +26,14 @@ final class Operator {
     private static final int FEWEST_VOTERS = 3;
 
     private final List<TopicPartition> partitions;
-    private final int nodes;
-    private final int replicas;
+    private final Settings settings;
     private final Simulation simulation;
     private final RandomGenerator random;
     private final Client client;
 
-    /// @param nodes    how many there are
-    /// @param replicas of each partition
-    Operator(List<TopicPartition> partitions, int nodes, int replicas, Simulation simulation, RandomGenerator random) {
+    Operator(List<TopicPartition> partitions, Settings settings, Simulation simulation, RandomGenerator random) {
         this.partitions = partitions;
-        this.nodes = nodes;
-        this.replicas = replicas;
+        this.settings = settings;
         this.simulation = simulation;
         this.random = random;
         this.client = new Client("operator", simulation);
@@ -48,7 +44,8 @@ final class Operator {
         while (!simulation.isEnding()) {
             simulation.fibers().sleepMs(random.nextInt(50, 2_000));
             try {
-                if (random.nextBoolean()) {
+                // A node that was voted out needs another configuration before it can start on a new disk.
+                if (random.nextBoolean() || settings.hasUpkeep()) {
                     move(partitions.get(random.nextInt(partitions.size())));
                 } else {
                     changeVoters();
@@ -65,11 +62,11 @@ final class Operator {
 
     private void move(TopicPartition partition) {
         var all = new ArrayList<Integer>();
-        for (int node = 1; node <= nodes; node++) {
+        for (int node = 1; node <= settings.nodes(); node++) {
             all.add(node);
         }
         Collections.shuffle(all, new Random(random.nextLong()));
-        List<Integer> wanted = List.copyOf(all.subList(0, replicas));
+        List<Integer> wanted = List.copyOf(all.subList(0, settings.replicas()));
         var plan = new AlterPartitionReassignmentsRequest.ReassignablePartition()
                 .partitionIndex(partition.partition())
                 .replicas(wanted);

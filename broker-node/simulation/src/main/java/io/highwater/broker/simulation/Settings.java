@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 /// @param directories        how many log directories each node has
 /// @param hasLargeRecords    whether there are bursts of full batches, and records of up to 300 KiB
 /// @param hasUnreliableReads whether reads fail now and then while coordinators load
+/// @param hasUpkeep          whether there is [Upkeep]
 record Settings(
         int nodes,
         Danger danger,
@@ -21,12 +22,16 @@ record Settings(
         int directories,
         boolean hasLargeRecords,
         boolean hasUnreliableReads,
+        boolean hasUpkeep,
         Access access,
         Map<String, String> properties) {
     static final int VOTERS = 3;
+    /// Upkeep waits for a whole cluster, so its histories are this much longer, with as many misfortunes.
+    static final int UPKEEP_STRETCH = 3;
+
     private static final int REPLICAS = 3;
 
-    static Settings draw(SplittableRandom random) {
+    static Settings draw(SplittableRandom random, boolean hasUpkeep) {
         var properties = new HashMap<String, String>();
         properties.put("offsets.topic.num.partitions", "2");
         properties.put("transaction.state.log.num.partitions", "2");
@@ -62,7 +67,7 @@ record Settings(
         properties.put("highwater.http.port", "-1");
         properties.put("auto.create.topics.enable", "false");
         int partitions = random.nextInt(1, 4);
-        long workMs = random.nextLong(1_500, 6_000);
+        long workMs = random.nextLong(1_500, 6_000) * (hasUpkeep ? UPKEEP_STRETCH : 1);
         long deliveryTimeoutMs = random.nextLong(1_500, 20_000);
         int directories = random.nextInt(3) == 0 ? random.nextInt(2, 4) : 1;
         properties.put(
@@ -86,6 +91,10 @@ record Settings(
             default -> Access.OPEN;
         };
         properties.putAll(access.properties());
+        if (hasUpkeep) {
+            properties.put("offsets.retention.check.interval.ms", "1000");
+            properties.put("transaction.remove.expired.transaction.cleanup.interval.ms", "1000");
+        }
         return new Settings(
                 nodes,
                 danger,
@@ -95,6 +104,7 @@ record Settings(
                 directories,
                 hasLargeRecords,
                 random.nextInt(4) == 0,
+                hasUpkeep,
                 access,
                 properties);
     }

@@ -30,9 +30,10 @@ final class SimulatedNode {
     private final Map<String, String> properties;
     private final Simulation simulation;
     private final SplittableRandom random;
-    private final SimulatedDisk disk = new SimulatedDisk();
+    private SimulatedDisk disk = newDisk();
     private @Nullable Running running;
     private boolean rebooting;
+    private boolean getsNewDisk;
     /// While it is, a broker may refuse to start.
     private boolean isDiskTroubled;
     /// What was not forced may be gone when the process ends.
@@ -74,12 +75,17 @@ final class SimulatedNode {
         this.properties.put("node.id", Integer.toString(id));
 
         this.properties.put("listeners", "%s://%s:%s".formatted(LISTENER, host(), PORT));
-        disk.onCrash(() -> crashed(End.POWER_LOSS));
-        disk.delay(() -> {
+    }
+
+    private SimulatedDisk newDisk() {
+        var empty = new SimulatedDisk();
+        empty.onCrash(() -> crashed(End.POWER_LOSS));
+        empty.delay(() -> {
             if (SimulatedBackground.mayWait()) {
                 simulation.fibers().sleepNs(simulation.time().jitterNs(diskNs));
             }
         });
+        return empty;
     }
 
     @Override
@@ -127,6 +133,7 @@ final class SimulatedNode {
         BrokerNode broker = broker();
         return broker != null
                 && !hasFailedDirectory()
+                && broker.quorum().problem().isEmpty()
                 && broker.parts().metadata().offline().count() == 0
                 && broker.parts().metadata().stalls().describe().isEmpty();
     }
@@ -179,8 +186,23 @@ final class SimulatedNode {
 
     // --- life and death
 
+    /// Ends the process, in good order or not. The next one finds an empty disk.
+    void replaceDisk() {
+        simulation.note("%s gets a new disk", host());
+        getsNewDisk = true;
+        if (random.nextBoolean()) {
+            stop();
+        } else {
+            crash(End.POWER_LOSS);
+        }
+    }
+
     /// Starts the process.
     void start() {
+        if (getsNewDisk) {
+            disk = newDisk();
+            getsNewDisk = false;
+        }
         var life = new Life(error -> simulation.fail(host() + " did not handle a failure", error));
         var shards = new ArrayList<SimulatedShard>();
         int count = 1 + random.nextInt(3);

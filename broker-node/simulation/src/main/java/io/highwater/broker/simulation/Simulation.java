@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
 /// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
 /// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
+/// Every fifth has [Upkeep].
 ///
 /// Thread-safety: none; a simulation is one thread.
 public final class Simulation {
@@ -52,6 +54,7 @@ public final class Simulation {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Workload workload;
     private final Misfortunes misfortunes;
+    private final Optional<Upkeep> upkeep;
     private final Set<Long> producerIds = new HashSet<>();
     private final Settings settings;
     private final Payloads payloads;
@@ -109,7 +112,7 @@ public final class Simulation {
         });
         this.network = new SimulatedNetwork(time, random.split());
         SplittableRandom ofSettings = random.split();
-        this.settings = Settings.draw(ofSettings);
+        this.settings = Settings.draw(ofSettings, seed % 5 == 3);
         this.payloads = new Payloads(this, settings.hasLargeRecords(), ofSettings);
         for (int id = 1; id <= settings.nodes(); id++) {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));
@@ -118,6 +121,9 @@ public final class Simulation {
                 ? new RecordWorkload(this, nodes, partitions(), seed % 8 == 0, random.split())
                 : new TransactionWorkload(this, partitions(), random.split());
         this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
+        this.upkeep = settings.hasUpkeep()
+                ? Optional.of(new Upkeep(this, nodes, settings.replicas(), random.split()))
+                : Optional.empty();
     }
 
     /// Runs a seed to its end.
@@ -133,6 +139,7 @@ public final class Simulation {
     private Outcome run() {
         JournalLog.write(journal);
         try {
+            upkeep.ifPresent(Upkeep::setClocksWrong);
             nodes.forEach(SimulatedNode::start);
             fibers.start(clients, "history", () -> clients.run(null, this::live));
             passTime();
@@ -170,6 +177,7 @@ public final class Simulation {
             settings.access().grant(TOPIC, this, nodes);
             begin(new Stranger(partitions(), this, random.split())::run);
         }
+        upkeep.ifPresent(Upkeep::begin);
         workload.begin();
 
         begin(new QuorumWatch(this, random.split())::run);
@@ -180,7 +188,7 @@ public final class Simulation {
             begin(new DirectoryMover(this, random.split())::run);
         }
         if (settings.nodes() > Settings.VOTERS) {
-            begin(new Operator(partitions(), settings.nodes(), settings.replicas(), this, random.split())::run);
+            begin(new Operator(partitions(), settings, this, random.split())::run);
         }
         fibers.sleepMs(settings.workMs());
         note("everything is mended");
@@ -191,6 +199,7 @@ public final class Simulation {
             fibers.sleepMs(50);
         }
         workload.audit();
+        upkeep.ifPresent(Upkeep::audit);
         while (!nodes.stream().allMatch(SimulatedNode::isHealthy)) {
             fibers.sleepMs(50);
         }

@@ -17,5 +17,11 @@ public enum Situation {
     /// The authorizer has refused a write.
     WRITE_DENIED,
     /// The authorizer has refused a read.
-    READ_DENIED
+    READ_DENIED,
+    /// A node was healthy again after its disk had been replaced.
+    DISK_REPLACED,
+    /// A group asked for its offset in a topic that had been made anew.
+    TOPIC_MADE_ANEW,
+    /// A coordinator that had loaded under a wrong clock took a commit after its correction.
+    CLOCK_CORRECTED
 }

@@ -1,0 +1,64 @@
+package io.highwater.broker.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// What people do to a cluster on purpose, amid the misfortunes: they correct its clocks, replace its disks, and make
+/// a topic anew.
+final class Upkeep {
+    /// More than the retention of offsets and transactional ids.
+    private static final long CLOCK_ERROR_MS = Duration.ofDays(8).toMillis();
+
+    private final Simulation simulation;
+    private final List<SimulatedNode> nodes;
+    private final RemadeTopic topic;
+    private final RandomGenerator random;
+
+    Upkeep(Simulation simulation, List<SimulatedNode> nodes, int replicas, SplittableRandom random) {
+        this.simulation = simulation;
+        this.nodes = nodes;
+        this.topic = new RemadeTopic(simulation, replicas, random.split());
+        this.random = random;
+    }
+
+    /// Before the nodes start.
+    void setClocksWrong() {
+        nodes.forEach(node -> node.jumpClock(random.nextInt(4) == 0 ? CLOCK_ERROR_MS : -CLOCK_ERROR_MS));
+    }
+
+    /// On a fiber, before the workload: what was stored under a wrong clock may rightly expire.
+    void begin() {
+        topic.loadCoordinators();
+        simulation.note("the clocks are corrected");
+        nodes.forEach(node -> node.jumpClock(0));
+        topic.commit();
+        simulation.reached(Situation.CLOCK_CORRECTED);
+        simulation.begin(topic::run);
+        if (nodes.size() >= Settings.VOTERS) {
+            simulation.begin(this::replaceDisks);
+        }
+    }
+
+    /// On a fiber, when everything is mended.
+    void audit() {
+        topic.audit();
+    }
+
+    /// Of the configured voters, one by one, with the waits that the manual asks for.
+    private void replaceDisks() {
+        awaitWhole();
+        for (int turn = random.nextInt(Settings.VOTERS); !simulation.isEnding(); turn++) {
+            nodes.get(turn % Settings.VOTERS).replaceDisk();
+            awaitWhole();
+            simulation.reached(Situation.DISK_REPLACED);
+        }
+    }
+
+    private void awaitWhole() {
+        do {
+            simulation.fibers().sleepMs(random.nextInt(1, 200));
+        } while (!simulation.isWhole() || !nodes.stream().allMatch(SimulatedNode::isHealthy));
+    }
+}
