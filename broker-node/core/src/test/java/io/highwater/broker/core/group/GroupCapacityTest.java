@@ -21,7 +21,7 @@ class GroupCapacityTest {
 
     @BeforeEach
     void boundTheCoordinator() {
-        limit(120_000_000 / 3);
+        limit(129_000_000 / 3);
     }
 
     @Test
@@ -33,7 +33,7 @@ class GroupCapacityTest {
             host.log.clear();
         }
 
-        assertThat(runs).isGreaterThan(7 * 24 * 12);
+        assertThat(runs).isGreaterThan(4_000);
         assertThat(runJob("report-" + new UUID(0, 0))).isTrue();
     }
 
