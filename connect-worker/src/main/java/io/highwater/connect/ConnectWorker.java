@@ -10,7 +10,7 @@ public final class ConnectWorker {
     private ConnectWorker() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        // Libraries format numbers for names, SQL and the log in the digits of the region.
+        // Libraries format numbers for names, SQL and the log in the digits of the locale.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         try {
             var settings = WorkerSettings.read(System.getenv());

@@ -19,7 +19,7 @@ class CheckoutBudgetIT {
     /// One for each of an order's twelve batches, and those of the sources' heartbeats.
     private static final int CATALOG_QUERIES = 14;
 
-    /// Twelve transactions that share nothing take about 190. ADR 43 lists them, and why the budget of 120 is missed.
+    /// Twelve transactions that share nothing take about 190. ADR 43 lists them.
     private static final int REQUESTS = 210;
 
     /// The budgets include one `GET` of the order, which `load` does not make while it counts.

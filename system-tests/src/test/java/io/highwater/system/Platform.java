@@ -42,8 +42,8 @@ final class Platform implements AutoCloseable {
     private static final boolean WITH_CONNECT =
             FOR_FULL_TIER && !"false".equals(System.getProperty("platform.connect"));
 
-    /// A region where Java has other digits than 0 to 9, which nothing that a program reads may have.
-    private static final String REGION = "-Duser.language=ar -Duser.country=EG";
+    /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
+    private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
 
     private static final AtomicReference<@Nullable Platform> SHARED = new AtomicReference<>();
 
@@ -213,7 +213,7 @@ final class Platform implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().putAll(cluster.environment());
-            builder.environment().merge("JAVA_TOOL_OPTIONS", REGION, (given, region) -> given + " " + region);
+            builder.environment().merge("JAVA_TOOL_OPTIONS", LOCALE, (given, locale) -> given + " " + locale);
             Process handle = builder.start();
             if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 handle.destroyForcibly();

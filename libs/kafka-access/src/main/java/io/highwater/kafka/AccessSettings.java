@@ -71,15 +71,15 @@ public final class AccessSettings {
         return Map.copyOf(properties);
     }
 
-    /// Apache Kafka's client signs the number of SCRAM iterations in the digits of the JVM's region. With Arabic or
+    /// Apache Kafka's client signs the number of SCRAM iterations in the digits of the JVM's locale. With Arabic or
     /// Persian digits, every broker takes that for a wrong password.
     private static void useLatinDigits() {
-        Locale region = Locale.getDefault(Locale.Category.FORMAT);
-        if (DecimalFormatSymbols.getInstance(region).getZeroDigit() != '0') {
+        Locale locale = Locale.getDefault(Locale.Category.FORMAT);
+        if (DecimalFormatSymbols.getInstance(locale).getZeroDigit() != '0') {
             Locale.setDefault(
                     Locale.Category.FORMAT,
                     new Locale.Builder()
-                            .setLocale(region)
+                            .setLocale(locale)
                             .setUnicodeLocaleKeyword("nu", "latn")
                             .build());
         }

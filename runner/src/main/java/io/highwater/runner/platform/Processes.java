@@ -95,7 +95,7 @@ final class Processes {
                 service(Ports.INSIGHTS, Ports.INSIGHTS, "/insights"));
     }
 
-    /// Without huge pages and the second compiler: it has little work, and they take memory.
+    /// Without huge pages and C2: it has little work, and they take memory.
     private ProcessSpec console() {
         int port = ports.of(Ports.CONSOLE);
         Addresses services = Addresses.local(ports);

@@ -60,7 +60,7 @@ record SharedSettings(Map<String, String> byName) {
         return size;
     }
 
-    /// Whether the services also get the JVM's second compiler, which pays off when they run for long.
+    /// Whether the services also get C2, which pays off when they run for long.
     boolean compilesFully() {
         String choice = value(COMPILER);
         return switch (choice) {

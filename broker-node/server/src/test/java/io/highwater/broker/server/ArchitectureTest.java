@@ -98,7 +98,7 @@ class ArchitectureTest {
             .resideInAnyPackage(NET, API);
 
     @ArchTest
-    static void roomsOfRuntimeImportDownwards(JavaClasses all) {
+    static void packagesOfRuntimeImportDownwards(JavaClasses all) {
         requireOrder(
                 all,
                 "io.highwater.broker.server.runtime",
@@ -120,7 +120,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void roomsOfTheLogImportDownwards(JavaClasses all) {
+    static void packagesOfTheLogImportDownwards(JavaClasses all) {
         requireOrder(
                 all,
                 "io.highwater.broker.log",
@@ -137,7 +137,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void roomsOfTheProtocolImportDownwards(JavaClasses all) {
+    static void packagesOfTheProtocolImportDownwards(JavaClasses all) {
         requireOrder(
                 all,
                 "io.highwater.broker.protocol",
@@ -151,12 +151,12 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void roomsOfTheControllerImportDownwards(JavaClasses all) {
+    static void packagesOfTheControllerImportDownwards(JavaClasses all) {
         requireOrder(all, "io.highwater.broker.core.controller", "config", "security", "");
     }
 
     @ArchTest
-    static void roomsOfTheGroupCoordinatorImportDownwards(JavaClasses all) {
+    static void packagesOfTheGroupCoordinatorImportDownwards(JavaClasses all) {
         requireOrder(
                 all,
                 "io.highwater.broker.core.group",
@@ -169,12 +169,12 @@ class ArchitectureTest {
                 "");
     }
 
-    /// @param rooms packages below `part` from the ground up: each imports only those before it. The empty name is
+    /// @param packages below `part` from the ground up: each imports only those before it. The empty name is
     ///     `part` itself.
-    private static void requireOrder(JavaClasses all, String part, String... rooms) {
+    private static void requireOrder(JavaClasses all, String part, String... packages) {
         var above = new ArrayList<String>();
-        for (String room : List.of(rooms).reversed()) {
-            String name = room.isEmpty() ? part : part + "." + room;
+        for (String subpackage : List.of(packages).reversed()) {
+            String name = subpackage.isEmpty() ? part : part + "." + subpackage;
             if (!above.isEmpty()) {
                 noClasses()
                         .that()
@@ -182,7 +182,7 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage(above.toArray(String[]::new))
-                        .allowEmptyShould(room.isEmpty())
+                        .allowEmptyShould(subpackage.isEmpty())
                         .check(all);
             }
             above.add(name);
@@ -192,7 +192,7 @@ class ArchitectureTest {
                 .resideInAPackage(part + "..")
                 .should()
                 .resideInAnyPackage(above.toArray(String[]::new))
-                .because("a new room needs its place in the order")
+                .because("a new package needs its place in the order")
                 .check(all);
     }
 

@@ -48,7 +48,7 @@ public final class HighwaterCluster implements Cluster {
         return start(new HighwaterCluster(shortLived(jar), NODES, directory, false, List.of(settings)));
     }
 
-    /// The command of a node that is killed every few seconds: the second compiler would only take its cores.
+    /// The command of a node that is killed every few seconds: C2 would only take its cores.
     static List<String> shortLived(Path jar) {
         return List.of(
                 PublishedJars.java(),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lastEpoch   the epoch of the record before it, -1 when it has none: from it the leader sees whether the two
 ///                    logs are the same that far
 public record FollowerFetch(int leaderEpoch, long offset, int lastEpoch) {
-    /// By hand, because the generated methods are slow until the second compiler has seen them.
+    /// By hand, because the generated methods are slow until C2 has seen them.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof FollowerFetch that

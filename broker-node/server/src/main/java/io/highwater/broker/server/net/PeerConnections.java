@@ -104,7 +104,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
     ///
     /// @param api null for all short questions
     private record Lane(Peer peer, @Nullable ApiKey api) {
-        /// By hand, because the generated methods are slow until the second compiler has seen them.
+        /// By hand, because the generated methods are slow until C2 has seen them.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Lane that && api == that.api && Objects.equals(peer, that.peer);

@@ -19,7 +19,7 @@ public final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);
 
-    /// Enough that the second compiler sees the path of a request. A JVM that knows this compiles it after some hundred
+    /// Enough that C2 sees the path of a request. A JVM that knows this compiles it after some hundred
     /// requests, and without profiling it first.
     private static final int ROUNDS = 2_500;
 

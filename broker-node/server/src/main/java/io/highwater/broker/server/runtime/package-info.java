@@ -1,7 +1,7 @@
 /// The shell around the pure core: shards, the partitions and coordinators that live on them, and the background
 /// threads for everything that may block. Imports point down only:
 ///
-/// | room | holds |
+/// | package | holds |
 /// |---|---|
 /// | `controller` | this node's part in the controller, and its membership in the cluster |
 /// | `upkeep` | retention, compaction, checkpoints, scrubbing and repair |

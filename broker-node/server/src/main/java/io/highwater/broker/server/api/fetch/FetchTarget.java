@@ -20,7 +20,7 @@ public record FetchTarget(
 
     /// A partition the way the request names it: by topic name up to version 12, by topic id from 13.
     public record Key(String topic, Uuid topicId, int partition) {
-        /// By hand, because the generated methods are slow until the second compiler has seen them.
+        /// By hand, because the generated methods are slow until C2 has seen them.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Key that

@@ -75,7 +75,7 @@ final class ReplicaFetcher {
         BUSY
     }
 
-    /// Compared by hand, because the generated methods are slow until the second compiler has seen them.
+    /// Compared by hand, because the generated methods are slow until C2 has seen them.
     private record Key(Uuid topicId, int partition) {
         @Override
         public boolean equals(@Nullable Object other) {
