@@ -2,16 +2,20 @@ package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.contracts.Topics;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import io.highwater.testing.kafka.Certificates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -35,6 +39,24 @@ class SecuredApacheKafkaIT {
 
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";
+
+    private static final List<String> GROUPS = List.of(
+            "order-service",
+            "inventory-service",
+            "payment-service",
+            "saga-orchestrator",
+            "notification-service",
+            "notification-dead-letter-worker");
+    private static final List<String> CONSUMED = List.of(
+            Topics.ORDERS_EVENTS,
+            Topics.ORDER_COMMANDS,
+            Topics.INVENTORY_COMMANDS,
+            Topics.PAYMENT_COMMANDS,
+            Topics.SAGA_REPLIES,
+            Topics.NOTIFICATIONS_DLQ);
+    private static final List<String> ONLY_PUBLISHED =
+            List.of(Topics.INVENTORY_EVENTS, Topics.PAYMENT_EVENTS, Topics.NOTIFICATIONS_PARKED);
+    private static final List<String> QUARANTINE = List.of("outbox_quarantine", "outbox_quarantine_decisions");
 
     private final Path directory = Platform.emptyFolder("platform-behind-a-login");
     private Certificates certificates = new Certificates(directory);
@@ -132,15 +154,24 @@ class SecuredApacheKafkaIT {
         Map<String, Object> client = new HashMap<>(owner);
         client.put("bootstrap.servers", kafka.bootstrapServers());
         try (var admin = Admin.create(client)) {
-            admin.createAcls(List.of(
-                            granted(user, AclOperation.CREATE, ResourceType.CLUSTER, "kafka-cluster"),
-                            granted(user, AclOperation.READ, ResourceType.TOPIC, "*"),
-                            granted(user, AclOperation.WRITE, ResourceType.TOPIC, "*"),
-                            granted(user, AclOperation.DESCRIBE, ResourceType.TOPIC, "*"),
-                            granted(user, AclOperation.READ, ResourceType.GROUP, "*")))
-                    .all()
-                    .get();
+            admin.createAcls(documentedAcls(user)).all().get();
         }
+    }
+
+    /// The table of permissions, for one user that all processes share.
+    private static List<AclBinding> documentedAcls(String user) {
+        var acls = new ArrayList<AclBinding>();
+        BiConsumer<String, List<AclOperation>> onTopic = (topic, operations) ->
+                operations.forEach(operation -> acls.add(granted(user, operation, ResourceType.TOPIC, topic)));
+        acls.add(granted(user, AclOperation.CREATE, ResourceType.CLUSTER, "kafka-cluster"));
+        GROUPS.forEach(group -> acls.add(granted(user, AclOperation.READ, ResourceType.GROUP, group)));
+        CONSUMED.forEach(topic -> onTopic.accept(topic + "-dlt", List.of(AclOperation.WRITE)));
+        Stream.of(CONSUMED, ONLY_PUBLISHED, QUARANTINE)
+                .flatMap(List::stream)
+                .forEach(topic -> onTopic.accept(
+                        topic, List.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DESCRIBE_CONFIGS)));
+        QUARANTINE.forEach(topic -> onTopic.accept(topic, List.of(AclOperation.ALTER_CONFIGS)));
+        return acls;
     }
 
     static AclBinding granted(String user, AclOperation operation, ResourceType type, String name) {
