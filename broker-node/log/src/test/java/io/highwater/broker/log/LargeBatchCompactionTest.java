@@ -60,7 +60,7 @@ class LargeBatchCompactionTest {
     }
 
     @Test
-    void keysAreReadAcrossThePiecesOfAStream() {
+    void aBatchWithMoreKeysThanTheMapHoldsIsCompactedInRounds() {
         PartitionLog log = fixture.open();
         String[] pairs = IntStream.range(0, 20_000)
                 .mapToObj(i -> i % 2 == 0 ? "a key of some length " + i % 10_000 : "value " + i)
@@ -69,7 +69,10 @@ class LargeBatchCompactionTest {
         append(log, Compression.NONE, "traffic", "");
         LogFixture.flush(log);
 
-        compact(log, 0);
+        // The map holds a fifth of them.
+        for (long cleanedUpTo = 0; cleanedUpTo < 10_000; ) {
+            cleanedUpTo = compact(log, cleanedUpTo).endOffset();
+        }
 
         assertThat(recordsAt(log, 0))
                 .isEqualTo(IntStream.range(5_000, 10_000)
@@ -114,7 +117,7 @@ class LargeBatchCompactionTest {
             return compaction
                     .work()
                     .run(
-                            new CompactionSettings(1 << 20, 1 << 16, MEMORY, 1, 2, fixture.nowMs),
+                            new CompactionSettings(1 << 16, 1 << 16, MEMORY, 1, 2, fixture.nowMs),
                             CompactionObserver.NONE,
                             group -> log.cleaner()
                                     .swapIn(compaction.finished(group))

@@ -101,7 +101,9 @@ final class BatchFilter {
         var kept = compacted.recordCount();
         if (kept == 0) {
             drop(batch, out);
-        } else if (tombstones && !batch.hasDeleteHorizon()) {
+        } else if (tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() <= latestMapped) {
+            // Not before all its keys are mapped: tombstones age only when the older values are gone.
+
             recordsKept += kept;
             compacted.write(batch, newHorizonMs, out);
         } else if (kept == batch.recordCount()) {

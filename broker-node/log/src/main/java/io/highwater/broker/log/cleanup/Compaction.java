@@ -71,7 +71,7 @@ public final class Compaction implements AutoCloseable {
     ///     over stay
     /// @throws CorruptBatchException           when a batch cannot be read: the log cannot be compacted beyond it
     /// @throws DirectoryFaultException         when the disk fails, or is full
-    /// @throws CompactionImpossibleException   when the memory is too small for a single batch
+    /// @throws CompactionImpossibleException   when the memory is too small for a single key
     public CompactionStats run(CompactionSettings settings, CompactionObserver observer, CleanedGroup.Sink sink) {
         removeLeftovers();
         var hash = new KeyHash(settings.secret0(), settings.secret1());
@@ -140,9 +140,13 @@ public final class Compaction implements AutoCloseable {
                     continue;
                 }
                 var skipped = transactions.isDiscardable(batch) || batch.isControl();
-                if (batch.lastOffset() - firstDirtyOffset >= OffsetMap.MAX_SPAN
-                        || !(skipped || fill(map, reader, batch))) {
+                if (batch.lastOffset() - firstDirtyOffset >= OffsetMap.MAX_SPAN) {
                     return requireProgress(latest, map);
+                }
+                var mapped = skipped ? batch.lastOffset() : fill(map, reader, batch);
+                if (mapped < batch.lastOffset()) {
+                    lastBatches.note(batch);
+                    return requireProgress(mapped, map);
                 }
                 if (!batch.isControl()) {
                     lastBatches.note(batch);
@@ -154,17 +158,18 @@ public final class Compaction implements AutoCloseable {
         return latest;
     }
 
-    private boolean fill(OffsetMap map, BatchReader reader, RecordBatch batch) {
+    /// Returns the last offset of the batch, or the one before the first key that did not fit.
+    private long fill(OffsetMap map, BatchReader reader, RecordBatch batch) {
         try (var walk = RecordCursor.of(batch)) {
             while (walk.advance()) {
                 var offset = batch.baseOffset() + walk.offsetDelta();
                 if (walk.hasKey()
                         && offset >= firstDirtyOffset
                         && !map.put(walk.bytes(), walk.keyPosition(), walk.keySize(), offset)) {
-                    return false;
+                    return offset - 1;
                 }
             }
-            return true;
+            return batch.lastOffset();
         } catch (MalformedRecordException e) {
             throw reader.corrupt(e);
         }
@@ -173,8 +178,7 @@ public final class Compaction implements AutoCloseable {
     private long requireProgress(long latest, OffsetMap map) {
         if (latest < firstDirtyOffset) {
             throw new CompactionImpossibleException(
-                    "the keys of one batch do not fit into %s bytes; log.cleaner.dedupe.buffer.size is too small"
-                            .formatted(map.bytes()));
+                    "no key fits into %s bytes; log.cleaner.dedupe.buffer.size is too small".formatted(map.bytes()));
         }
         return latest;
     }
