@@ -6,8 +6,10 @@ import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.OffsetCommitRequest;
+import io.highwater.broker.protocol.message.OffsetCommitResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +72,62 @@ class GroupCapacityTest {
         assertThat(response.errorMessage()).contains("highwater.group.state.max.bytes");
     }
 
+    @Test
+    void aGroupInAFullTableKeepsItsMembersAndPartitionsAndCommitsThem() {
+        host.topics.put("events", 1);
+        var first = new NewConsumer(host, "first");
+        var standby = new NewConsumer(host, "standby");
+        first.beat();
+        standby.beat();
+        fill();
+        host.topics.put("events", 100);
+
+        assertThat(standby.beat().errorCode()).isZero();
+        first.leave(-1);
+        standby.beat();
+
+        assertThat(standby.partitions()).containsExactly("events-0");
+        assertThat(host.commitNow(commit("standby", standby.epoch, 1), 9)).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
+    void anOffsetWithoutRoomDoesNotHoldUpTheOthersOfItsCommit() {
+        host.commitSimple("events", 0, 1);
+        fill();
+
+        var response = (OffsetCommitResponse) host.reply(host.commit(commit("", -1, 2), 9));
+
+        assertThat(response.topics().getFirst().partitions())
+                .extracting(result -> ErrorCode.of(result.errorCode()))
+                .containsExactly(ErrorCode.NONE, ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+        assertThat(host.committed("events", 0)).isEqualTo(42);
+    }
+
+    @Test
+    void aClassicLeaderWhoseAssignmentDoesNotFitIsToldSo() {
+        var leader = host.enter().memberId();
+        fill();
+
+        assertThat(host.syncError(host.sync(leader, 1, Map.of(leader, new byte[100]))))
+                .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
+    }
+
+    private void fill() {
+        host.memory.add("others", Integer.MAX_VALUE);
+    }
+
+    private static OffsetCommitRequest commit(String memberId, int epoch, int partitions) {
+        var commit = GroupHost.commitRequest(memberId, epoch, "events", 0, 42);
+        commit.topics()
+                .getFirst()
+                .partitions(IntStream.range(0, partitions)
+                        .mapToObj(index -> new OffsetCommitRequest.OffsetCommitRequestPartition()
+                                .partitionIndex(index)
+                                .committedOffset(42))
+                        .toList());
+        return commit;
+    }
+
     private void limit(long bytes) {
         host.memory = new Budget(bytes, Usage.UNWATCHED);
         host.restart();
@@ -82,13 +140,7 @@ class GroupCapacityTest {
         if (joined.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED.code()) {
             return false;
         }
-        var commit = GroupHost.commitRequest("job", joined.memberEpoch(), "events", 0, 1)
-                .groupId(group);
-        commit.topics()
-                .getFirst()
-                .partitions(IntStream.range(0, 50)
-                        .mapToObj(index -> new OffsetCommitRequest.OffsetCommitRequestPartition().partitionIndex(index))
-                        .toList());
+        var commit = commit("job", joined.memberEpoch(), 50).groupId(group);
         assertThat(host.commitNow(commit, 9)).isEqualTo(ErrorCode.NONE);
         job.send(job.request().groupId(group).memberEpoch(-1));
         return true;

@@ -172,6 +172,21 @@ class MigrationTest {
     }
 
     @Test
+    void aStaticMemberKeepsItsPartitionsWhileItsNewPatternIsSearched() {
+        old.instanceId = "one";
+        modern.instanceId = "one";
+        modern.topics = List.of();
+        modern.regex = "ev.*";
+        steps(old);
+
+        modern.beat();
+        host.pass(5_000);
+        modern.beat();
+
+        assertThat(modern.owned).hasSize(4);
+    }
+
+    @Test
     void aClassicMemberThatDoesNotJoinAgainIsRemovedWhateverItsHeartbeats() {
         steps(old);
         for (var ms = 0; ms < 60_000; ms += 5_000) {

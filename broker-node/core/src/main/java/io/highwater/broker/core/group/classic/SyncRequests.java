@@ -86,7 +86,7 @@ final class SyncRequests {
                 if (groups.mayGrow(group.group(), growth(group, request))) {
                     await(group, member, completing, request, caller);
                 } else {
-                    refuse(ErrorCode.COORDINATOR_NOT_AVAILABLE, caller);
+                    refuse(ErrorCode.GROUP_MAX_SIZE_REACHED, caller);
                 }
             }
             case Stable _ -> {

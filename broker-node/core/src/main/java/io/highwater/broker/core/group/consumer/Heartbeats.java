@@ -122,7 +122,11 @@ final class Heartbeats {
         }
         var before = known.map(Member::progress).orElseGet(Progress::none);
         var member = group.advance(memberId, details, claim, nowMs);
-        if (group.isSettled(member) && group.planner().starves(member)) {
+        if (group.isSettled(member)
+                && group.planner().starves(member)
+                && group.subscriptions().isResolved(details.regex())) {
+            group.remove(List.of(member), nowMs);
+            migration.downgradeIfAllAreClassic(group, nowMs);
             return Optional.of(ConsumerGroup.NO_MEMORY);
         }
         var isUnconfirmed = group.membership().mayHaveMissedAssignment(member, claim);

@@ -69,7 +69,10 @@ final class Migration {
             if (subscription == null || assignment == null) {
                 return Optional.of("the embedded consumer protocol is malformed");
             }
-            if (assignment.userData() != null && assignment.userData().length > 0) {
+            // librdkafka echoes the user data of its own sticky assignor, which no member reads.
+            if (assignment.userData() != null
+                    && assignment.userData().length > 0
+                    && !protocols.names().allMatch("cooperative-sticky"::equals)) {
                 return Optional.of("an unsupported custom assignor is in use");
             }
             var member = roster.put(

@@ -27,6 +27,9 @@ final class Planner {
     /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
     private static final long REGEX_PATIENCE_MS = 1_000;
 
+    /// The same while a member that waits for its expression has partitions to lose.
+    private static final long HOLDER_PATIENCE_MS = 30_000;
+
     /// When a group that had no room for more topics tries again.
     private static final long CRAMPED_RETRY_MS = 10_000;
 
@@ -81,13 +84,20 @@ final class Planner {
 
     private void lookAtTopics(long nowMs) {
         topicsVersion = around.topics().version();
+        var before = topics;
         topics = SubscribedTopics.of(subscriptions.topics(), around.topics());
         lookAgainMs = NEVER;
-        if (!around.groups().mayGrow(group, PARTITION_BYTES * (topics.partitionCount() - countedPartitions()))) {
-            topics = topics.upTo(roster.targets().values().stream().flatMap(Set::stream));
+        if (!around.groups()
+                .mayGrow(
+                        group,
+                        PARTITION_BYTES * (topics.partitionCount() - countedPartitions())
+                                + group.offsets().growthToReserve(topics.partitionCount()))) {
+            topics = topics.upTo(Stream.concat(
+                    before.lastPartitions(), roster.targets().values().stream().flatMap(Set::stream)));
             lookAgainMs = nowMs + CRAMPED_RETRY_MS;
         }
         partitionCount = topics.partitionCount();
+        group.offsets().reserve(partitionCount);
         group.changed();
     }
 
@@ -117,7 +127,13 @@ final class Planner {
 
     private boolean waitsForRegexes(long nowMs) {
         patientSinceMs = Math.min(patientSinceMs, nowMs);
-        return nowMs - patientSinceMs < REGEX_PATIENCE_MS && !subscriptions.areAllResolved();
+        var waitedMs = nowMs - patientSinceMs;
+        return !subscriptions.areAllResolved()
+                && roster.members().stream()
+                        .filter(member ->
+                                !subscriptions.isResolved(member.details().regex()))
+                        .anyMatch(member -> waitedMs
+                                < (member.progress().assigned().isEmpty() ? REGEX_PATIENCE_MS : HOLDER_PATIENCE_MS));
     }
 
     private List<Audience> audiences() {
@@ -206,17 +222,18 @@ final class Planner {
     long growth(List<String> names) {
         var added = SubscribedTopics.of(names.stream().filter(name -> !subscriptions.includes(name)), around.topics());
         return PARTITION_BYTES * added.partitionCount()
-                + (long) TOPIC_BYTES * added.byName().size();
+                + (long) TOPIC_BYTES * added.byName().size()
+                + group.offsets().growthToReserve(partitionCount + added.partitionCount());
     }
 
-    /// Whether a member gets nothing while partitions are left out for lack of memory.
+    /// Whether all topics of a member are left out for lack of memory.
     boolean starves(Member<Subscriber, Partition> member) {
         var isCut = lookAgainMs != NEVER
                 || subscriptions
                         .resolution(member.details().regex())
                         .filter(Subscriptions.Resolution::isCut)
                         .isPresent();
-        return isCut && member.progress().assigned().isEmpty();
+        return isCut && topicsOf(member.details()).findAny().isEmpty();
     }
 
     private long countedPartitions() {

@@ -32,6 +32,10 @@ record SubscribedTopics(NavigableMap<String, Topic> byName) {
         return byName.values().stream().mapToLong(Topic::partitionCount).sum();
     }
 
+    Stream<Partition> lastPartitions() {
+        return byName.values().stream().map(topic -> new Partition(topic.id(), topic.partitionCount() - 1));
+    }
+
     /// Without the partitions that come after these.
     SubscribedTopics upTo(Stream<Partition> partitions) {
         var counts = partitions.collect(Collectors.toMap(Partition::topicId, one -> one.index() + 1, Math::max));

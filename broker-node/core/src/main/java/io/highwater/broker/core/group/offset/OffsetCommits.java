@@ -16,6 +16,7 @@ import io.highwater.broker.protocol.message.OffsetCommitResponse.OffsetCommitRes
 import io.highwater.broker.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Takes commits of offsets from members, and from simple consumers and tools that are no members.
 ///
@@ -92,8 +93,34 @@ public final class OffsetCommits {
             effects.reply(caller.token(), response);
         } else if (groups.mayGrow(group, growth(group, accepted))) {
             store(group, accepted, producer, request, response, caller);
+        } else if (producer.equals(ProducerIdAndEpoch.NONE)) {
+            storeWhatOnlyMovesOn(group, accepted, request, response, caller);
         } else {
-            effects.reply(caller.token(), refusal(request, ErrorCode.INVALID_COMMIT_OFFSET_SIZE));
+            // Any error that is not retried would end the producer. This one reaches it as a time-out.
+            effects.reply(caller.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        }
+    }
+
+    /// Clients commit all their partitions together, so one without room must not hold up the others.
+    private void storeWhatOnlyMovesOn(
+            Group group,
+            List<Commit> commits,
+            OffsetCommitRequest request,
+            OffsetCommitResponse response,
+            Caller caller) {
+        var moving = commits.stream()
+                .filter(commit -> group.offsets().growth(commit.partition(), commit.offset()) == 0)
+                .toList();
+        var stored = moving.stream().map(Commit::partition).collect(Collectors.toSet());
+        for (var topic : response.topics()) {
+            topic.partitions().stream()
+                    .filter(result -> !stored.contains(new TopicPartition(topic.name(), result.partitionIndex())))
+                    .forEach(result -> result.errorCode(ErrorCode.INVALID_COMMIT_OFFSET_SIZE.code()));
+        }
+        if (moving.isEmpty()) {
+            effects.reply(caller.token(), response);
+        } else {
+            store(group, moving, ProducerIdAndEpoch.NONE, request, response, caller);
         }
     }
 
@@ -102,7 +129,7 @@ public final class OffsetCommits {
         for (var commit : commits) {
             bytes += group.offsets().growth(commit.partition(), commit.offset());
         }
-        return bytes;
+        return group.offsets().beyondReserve(bytes);
     }
 
     private boolean changeNothing(Group group, List<Commit> commits) {

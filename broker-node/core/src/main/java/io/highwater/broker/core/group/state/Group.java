@@ -61,6 +61,7 @@ public final class Group {
     /// Goes on as the kind that the log names.
     public void restore(GroupKind recorded) {
         kind = recorded;
+        offsets.reserve(0);
         changed();
     }
 

@@ -36,6 +36,7 @@ public final class Offsets {
     private final long bytesEach;
     private final Runnable onResize;
     private long bytes;
+    private long reservedBytes;
 
     /// @param onResize hears that [#bytes] has changed
     Offsets(String groupId, Runnable onResize) {
@@ -51,7 +52,23 @@ public final class Offsets {
 
     /// About what they take on the heap.
     long bytes() {
-        return bytes + (long) TOPIC_BYTES * committed.size();
+        return Math.max(bytes, reservedBytes) + (long) TOPIC_BYTES * committed.size();
+    }
+
+    /// Keeps room for so many offsets in all, so that a group that may read partitions can also commit them.
+    public void reserve(long count) {
+        reservedBytes = bytesEach * count;
+        onResize.run();
+    }
+
+    /// By how much [#bytes] would grow with [#reserve].
+    public long growthToReserve(long count) {
+        return beyondReserve(bytesEach * count - bytes);
+    }
+
+    /// The part of some [#growth] for which no room is kept.
+    public long beyondReserve(long growth) {
+        return Math.max(0, bytes + growth - Math.max(bytes, reservedBytes));
     }
 
     /// By how much [#bytes] would grow with this offset. Not at all when it only moves on, also in a transaction.

@@ -5,7 +5,9 @@ import static io.highwater.broker.core.controller.security.AclOperation.READ;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
+import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.group.GroupEffect;
+import io.highwater.broker.core.group.RequestContext;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
@@ -78,24 +80,40 @@ public final class ConsumerGroupHeartbeatHandler
         return groups.ask(
                         request.groupId(),
                         call.requester(),
-                        (coordinator, context, nowMs) -> {
-                            // Not before: a node that is starting knows no features yet, and clients give up at this
-                            // answer.
-                            Optional<String> obstacle = groups.consumerGroups().obstacle();
-                            if (obstacle.isPresent()) {
-                                complain(call, request.groupId(), obstacle.get(), nowMs);
-                                return List.of(new GroupEffect.Reply(
-                                        context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
-                            }
-                            List<GroupEffect> effects = coordinator.onConsumerGroupHeartbeat(request, context, nowMs);
-                            coordinator
-                                    .regexToResolve(request.groupId(), request.memberId(), nowMs)
-                                    .ifPresent(regex -> searches.start(call, request.groupId(), regex, version));
-                            return effects;
-                        },
+                        (coordinator, context, nowMs) -> beat(call, request, version, coordinator, context, nowMs),
                         ConsumerGroupHeartbeatResponse.class,
                         error -> refusal(call, error, null))
                 .thenApply(response -> paced(call, request.groupId(), response));
+    }
+
+    private List<GroupEffect> beat(
+            Call call,
+            ConsumerGroupHeartbeatRequest request,
+            long version,
+            GroupCoordinator coordinator,
+            RequestContext context,
+            long nowMs) {
+        // Not before: a node that is starting knows no features yet, and clients give up at this
+        // answer.
+        Optional<String> obstacle = groups.consumerGroups().obstacle();
+        if (obstacle.isPresent()) {
+            complain(call, request.groupId(), obstacle.get(), nowMs);
+            return List.of(new GroupEffect.Reply(
+                    context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
+        }
+        if (coordinator
+                .regexToResolve(request.groupId(), request.memberId(), nowMs)
+                .filter(regex -> searches.takeFailure(request.groupId(), regex))
+                .isPresent()) {
+            return List.of(new GroupEffect.Reply(
+                    context.token(),
+                    refusal(call, ErrorCode.INVALID_REGULAR_EXPRESSION, "SubscribedTopicRegex is too complex.")));
+        }
+        List<GroupEffect> effects = coordinator.onConsumerGroupHeartbeat(request, context, nowMs);
+        coordinator
+                .regexToResolve(request.groupId(), request.memberId(), nowMs)
+                .ifPresent(regex -> searches.start(call, request.groupId(), regex, version));
+        return effects;
     }
 
     /// Only the Java client is known to bear the short interval of a member that waits. librdkafka takes the interval

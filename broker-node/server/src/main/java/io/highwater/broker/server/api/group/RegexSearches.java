@@ -11,10 +11,12 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,9 @@ final class RegexSearches {
 
     /// By user; the first of each queue is under way.
     private final Map<String, SequencedMap<Key, Runnable>> queues = new HashMap<>();
+
+    /// Searches that were given up, until a member of the group has been told.
+    private final SequencedSet<Key> tooComplex = new LinkedHashSet<>();
 
     private record Key(String groupId, String regex) {}
 
@@ -55,6 +60,17 @@ final class RegexSearches {
         }
     }
 
+    /// Whether the search was given up; true once for each time.
+    synchronized boolean takeFailure(String groupId, String regex) {
+        return tooComplex.remove(new Key(groupId, regex));
+    }
+
+    private synchronized void giveUp(Key search) {
+        if (tooComplex.add(search) && tooComplex.size() > MAX_QUEUED) {
+            tooComplex.removeFirst();
+        }
+    }
+
     private synchronized void startNext(String user) {
         var queue = Objects.requireNonNull(queues.get(user));
         queue.pollFirstEntry();
@@ -71,7 +87,9 @@ final class RegexSearches {
                 .thenCompose(topics -> groups.regexResolved(groupId, regex, topics, version))
                 .whenComplete((_, error) -> {
                     startNext(user);
-                    if (error != null) {
+                    if (error != null && error.getCause() instanceof ClientPattern.TooComplexException) {
+                        giveUp(new Key(groupId, regex));
+                    } else if (error != null) {
                         LOG.atWarn()
                                 .addKeyValue("group", "%.250s".formatted(groupId))
                                 .setCause(error)
