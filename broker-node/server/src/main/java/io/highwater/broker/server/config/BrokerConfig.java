@@ -176,7 +176,7 @@ public final class BrokerConfig {
         var servers = new ArrayList<Endpoint>();
         for (String text : get(Settings.QUORUM_BOOTSTRAP_SERVERS)) {
             try {
-                Endpoint server = Endpoint.parse("CONTROLLER://" + text);
+                Endpoint server = Endpoint.parse(text.contains("://") ? text : "CONTROLLER://" + text);
                 if (!isOurs(server)) {
                     servers.add(server);
                 }

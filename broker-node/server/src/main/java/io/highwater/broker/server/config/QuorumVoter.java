@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /// One entry of `controller.quorum.voters`: `id@host:port`.
 public record QuorumVoter(int id, String host, int port) {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})@(?:[\\w.-]*://)?" + Endpoint.ADDRESS);
+    private static final Pattern FORM = Pattern.compile("(\\d{1,10})@(?:[\\w.-]*://)?" + Endpoint.ADDRESS);
 
     static QuorumVoter parse(String text) {
         Matcher matcher = FORM.matcher(text);
