@@ -23,8 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,8 +51,8 @@ public final class Storage implements AutoCloseable {
     /// What was found at the start and has not been opened yet.
     private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
     /// Further folders of a name, from other topics: one was made anew while a directory had failed. Only the metadata
-    /// tells which counts. Guarded by `placements`.
-    private final List<Namesake> namesakes = new ArrayList<>();
+    /// tells which counts.
+    private final List<Namesake> namesakes = new CopyOnWriteArrayList<>();
 
     private final Placements placements;
     private final Copies copies;
@@ -115,9 +117,7 @@ public final class Storage implements AutoCloseable {
 
     private void take(LogDirectory directory, HostedPartition partition) {
         HostedPartition other = found.get(partition.partition());
-        if (other != null
-                && areOtherTopics(other.topicId(), partition.topicId())
-                && !isEitherMarked(directory, partition.partition())) {
+        if (other != null && isNamesake(directory, partition, other)) {
             namesakes.add(new Namesake(directory, partition));
         } else if (other == null || isNewer(directory, partition, other)) {
             found.put(partition.partition(), partition);
@@ -125,14 +125,17 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private static boolean areOtherTopics(Uuid one, Uuid other) {
-        return !one.equals(Uuid.ZERO) && !other.equals(Uuid.ZERO) && !one.equals(other);
+    /// A folder without an id is told from the other only by the mark of a move. Without one, an operator decides.
+    private boolean isNamesake(LogDirectory directory, HostedPartition hosted, HostedPartition other) {
+        TopicPartition partition = hosted.partition();
+        LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
+        return areOtherTopics(hosted.topicId(), other.topicId())
+                || (!hosted.topicId().equals(other.topicId())
+                        && directory.isSuccessor(partition) != elsewhere.isSuccessor(partition));
     }
 
-    /// Whether just one of two folders is marked as the successor of the other.
-    private boolean isEitherMarked(LogDirectory directory, TopicPartition partition) {
-        return directory.isSuccessor(partition)
-                != placements.of(partition).orElseThrow().directory().isSuccessor(partition);
+    private static boolean areOtherTopics(Uuid one, Uuid other) {
+        return !one.equals(Uuid.ZERO) && !other.equals(Uuid.ZERO) && !one.equals(other);
     }
 
     /// A move that ended between its last two steps leaves the partition in both directories: the older one is deleted.
@@ -256,13 +259,27 @@ public final class Storage implements AutoCloseable {
             setAside(partition, reason);
         }
         for (Namesake namesake : namesakesOf(partition)) {
-            if (namesake.hosted().topicId().equals(topicId)) {
+            if (counts(namesake, topicId)) {
+                setAside(partition, reason);
                 take(namesake.directory(), namesake.hosted());
             } else {
                 setAside(namesake.directory(), partition, reason);
             }
             namesakes.remove(namesake);
         }
+    }
+
+    /// Two folders can both be of the topic, because a power loss can tear the file with the id.
+    private boolean counts(Namesake namesake, Uuid topicId) {
+        TopicPartition partition = namesake.hosted().partition();
+        return !areOtherTopics(namesake.hosted().topicId(), topicId)
+                && (placements.of(partition).isEmpty() || namesake.directory().isSuccessor(partition));
+    }
+
+    private Stream<HostedPartition> namesakesIn(LogDirectory directory) {
+        return namesakes.stream()
+                .filter(namesake -> namesake.directory().equals(directory))
+                .map(Namesake::hosted);
     }
 
     private List<Namesake> namesakesOf(TopicPartition partition) {
@@ -398,8 +415,9 @@ public final class Storage implements AutoCloseable {
 
     private Checkpoints checkpoints(LogDirectory directory, List<Position> positions) {
         var file = new Checkpoints();
-        found.values().stream()
-                .filter(hosted -> placements.isIn(directory, hosted.partition()))
+        Stream.concat(
+                        found.values().stream().filter(hosted -> placements.isIn(directory, hosted.partition())),
+                        namesakesIn(directory))
                 .forEach(hosted -> file.put(
                         hosted.partition(),
                         hosted.state().recoveryPoint(),
@@ -446,7 +464,8 @@ public final class Storage implements AutoCloseable {
                 .filter(hosted -> !hosted.state().cleanShutdown())
                 .forEach(hosted -> unchecked.add(hosted.partition()));
         for (LogDirectory directory : directories.onlineWithMetadata()) {
-            if (unchecked.stream().noneMatch(partition -> placements.isIn(directory, partition))) {
+            if (unchecked.stream().noneMatch(partition -> placements.isIn(directory, partition))
+                    && namesakesIn(directory).findAny().isEmpty()) {
                 directory.markCleanShutdown(
                         brokerEpoch,
                         closed.values().stream()

@@ -35,6 +35,8 @@ class StorageTest {
         }
 
         try (Storage storage = open(new SystemDisk())) {
+            create(storage, 2);
+
             assertThat(storage.pathOf(ID)).contains(folder.resolve("two"));
             assertThat(folder.resolve("one").resolve(ID.toString())).doesNotExist();
         }
@@ -53,11 +55,15 @@ class StorageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, one, two", "2, two, one"})
-    void ofTwoFoldersOfANameTheOneOfTheLivingTopicCounts(long living, String kept, String stray) {
+    @CsvSource({"1, false, one, two", "2, false, two, one", "1, true, one, two", "2, true, two, one"})
+    void ofTwoFoldersOfANameTheOneOfTheLivingTopicCounts(long living, boolean isIdTorn, String kept, String stray) {
         try (Storage storage = open(new SystemDisk())) {
-            storage.directories().online(folder.resolve("one")).orElseThrow().create(ID, new Uuid(7, 1));
-            storage.directories().online(folder.resolve("two")).orElseThrow().create(ID, new Uuid(7, 2));
+            storage.directories()
+                    .online(folder.resolve("one"))
+                    .orElseThrow()
+                    .create(ID, isIdTorn ? Uuid.ZERO : new Uuid(7, 1));
+            var marked = storage.directories().online(folder.resolve("two")).orElseThrow();
+            marked.adopt(ID, marked.createCopy(ID, new Uuid(7, 2), new SecureRandom()));
         }
 
         try (Storage storage = open(new SystemDisk())) {
