@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,7 +27,11 @@ class NewDisksIT {
 
     @Test
     void theQuorumOutlivesItsDisksAndANodeWithoutItIsNotUp(@TempDir Path directory) throws Exception {
-        try (var cluster = new RunningCluster(directory, 3, Map.of("highwater.http.port", "0"))) {
+        var settings =
+                new HashMap<>(Map.of("highwater.http.port", "0", "highwater.cluster.id", "MkU3OEVBNTcwNTJENDM2Qg"));
+        try (var cluster = new RunningCluster(directory, 3, settings)) {
+            // As after a move from Apache Kafka, only the disks know the id.
+            settings.remove("highwater.cluster.id");
             try (Admin admin = cluster.admin(1)) {
                 admin.createTopics(List.of(new NewTopic("kept", 1, (short) 3)))
                         .all()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, SecureRandom random) {
 
     /// The voters of a new cluster start at the same time and must come to the same id without talking; a node that
-    /// joins later can ask.
+    /// joins later, or comes back with a new disk, can ask.
     public String newClusterId() {
         if (config.isAlone()) {
             return Uuid.random(random).toString();
@@ -35,6 +35,15 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
         if (config.voters().stream().noneMatch(voter -> voter.id() == nodeId)) {
             return search().clusterId().toCompletableFuture().join();
         }
+        String derived = idOfTheVoters();
+        // Only a majority counts: empty voters that took the id of a minority could outvote its log.
+        boolean hasOtherId =
+                search().countVotersOutside(derived).toCompletableFuture().join()
+                        > config.voters().size() / 2;
+        return hasOtherId ? search().clusterId().toCompletableFuture().join() : derived;
+    }
+
+    private String idOfTheVoters() {
         String voters =
                 config.voters().stream().map(QuorumVoter::toString).sorted().collect(Collectors.joining(","));
         UUID id = UUID.nameUUIDFromBytes(voters.getBytes(StandardCharsets.UTF_8));
@@ -63,7 +72,9 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
     private QuorumSearch search() {
         Stream<Peer> servers =
                 config.bootstrapServers().stream().map(server -> new Peer(-1, server.host(), server.port()));
-        Stream<Peer> voters = config.voters().stream().map(voter -> new Peer(voter.id(), voter.host(), voter.port()));
+        Stream<Peer> voters = config.voters().stream()
+                .filter(voter -> voter.id() != config.get(Settings.NODE_ID))
+                .map(voter -> new Peer(voter.id(), voter.host(), voter.port()));
         return new QuorumSearch(
                 shards.first(), peers, Stream.concat(servers, voters).toList());
     }

@@ -4,19 +4,24 @@ import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeClusterRequest;
 import io.highwater.broker.protocol.message.DescribeClusterResponse;
 import io.highwater.broker.protocol.message.DescribeQuorumRequest;
 import io.highwater.broker.protocol.message.DescribeQuorumResponse;
+import io.highwater.broker.protocol.message.VoteRequest;
+import io.highwater.broker.protocol.message.VoteResponse;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +65,20 @@ public final class QuorumSearch {
                         DescribeClusterResponse::read,
                         TIMEOUT_MS))
                 .thenApply(DescribeClusterResponse::clusterId);
+    }
+
+    /// How many voters run with another cluster id. Each is asked once, by a request for no vote: nodes answer that
+    /// before they are in service.
+    public CompletionStage<Long> countVotersOutside(String clusterId) {
+        var probe = new PeerRequest<>(
+                ApiKey.VOTE, (short) 2, new VoteRequest().clusterId(clusterId), VoteResponse::read, TIMEOUT_MS);
+        Function<Peer, CompletionStage<Boolean>> isOutside = voter -> peers.ask(shard, voter, probe)
+                .handle((answer, error) ->
+                        error == null && answer.errorCode() == ErrorCode.INCONSISTENT_CLUSTER_ID.code());
+        List<Peer> voters = servers.stream().filter(server -> server.id() >= 0).toList();
+        return shard.ask(() -> Gather.gather(shard, voters, _ -> shard, isOutside))
+                .thenApply(answers ->
+                        answers.stream().filter(Boolean::booleanValue).count());
     }
 
     /// Asks one after the other until a node answers.
