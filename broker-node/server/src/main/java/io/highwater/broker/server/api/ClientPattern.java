@@ -22,7 +22,7 @@ public final class ClientPattern {
     public static final class TooComplexException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooComplexException() {
+        public TooComplexException() {
             super("the regular expression is too complex", null, false, false);
         }
     }

@@ -99,10 +99,8 @@ final class RegexSearches {
     }
 
     private List<String> search(Rights rights, String regex) {
-        // Only a log that Apache Kafka has written can have an expression that is too large.
-        Predicate<String> pattern = ClientPattern.compile(regex)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(ClientPattern.flaw(regex).orElse("")));
+        // One that passed the heartbeat's check can overflow this thread's stack. Apache Kafka stores larger ones.
+        Predicate<String> pattern = ClientPattern.compile(regex).orElseThrow(ClientPattern.TooComplexException::new);
         return groups.consumerGroups()
                 .names()
                 .filter(name -> rights.has(DESCRIBE, TOPIC, name))
