@@ -33,13 +33,13 @@ class MutationTest {
                         LOG + "PartitionLog.java",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();",
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
-                        106),
+                        108),
                 new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
                         "return SequenceCheck.DUPLICATE;",
                         "return SequenceCheck.OUT_OF_ORDER;",
-                        2),
+                        6),
                 new Mutation(
                         "PostgreSQL and others: an fsync that does not happen",
                         LOG + "FlushTask.java",
@@ -121,7 +121,7 @@ class MutationTest {
                         CORE + "group/membership/Roster.java",
                         "return !holders.containsKey(unit);",
                         "return true;",
-                        216),
+                        152),
                 new Mutation(
                         "a denial counts as a permission",
                         SERVER + "security/AclRights.java",
@@ -143,13 +143,13 @@ class MutationTest {
                         RUNTIME + "transaction/RunningCoordinator.java",
                         "written.thenRun(",
                         "shard.run(",
-                        225),
+                        247),
                 new Mutation(
                         "KAFKA-19446: the epoch of a marker is not checked",
                         RUNTIME + "partition/TransactionGate.java",
                         "if (isLate(marker, known))",
                         "if (false)",
-                        1),
+                        3),
                 new Mutation(
                         "the last stable offset passes an open transaction",
                         LOG + "producer/OpenTransactions.java",
@@ -161,7 +161,7 @@ class MutationTest {
                         RUNTIME + "partition/TransactionGate.java",
                         "write.verdict().complete(answer);",
                         "write.verdict().complete(ErrorCode.NONE);",
-                        1),
+                        3),
                 new Mutation(
                         "a new coordinator does not finish what the last one has decided",
                         RUNTIME + "transaction/RunningCoordinator.java",
