@@ -3,11 +3,11 @@ package io.highwater.broker.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.testing.kafka.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -35,7 +33,6 @@ public final class BrokerProcess implements AutoCloseable {
     public static final String CONTROLLER_LISTENER = "controller.listener.names=CONTROLLER";
 
     private static final Duration START = Duration.ofSeconds(60);
-    private static final Set<Integer> USED_PORTS = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
     private final int port;
@@ -48,13 +45,13 @@ public final class BrokerProcess implements AutoCloseable {
         this.directory = directory;
         this.port = port;
         this.overrides = overrides;
-        controllerPort = overrides.contains(CONTROLLER_LISTENER) ? freePort() : port;
-        httpPort = freePort();
+        controllerPort = overrides.contains(CONTROLLER_LISTENER) ? ReservedPorts.take() : port;
+        httpPort = ReservedPorts.take();
         process = launch();
     }
 
     public static BrokerProcess start(Path directory, String... overrides) {
-        var broker = new BrokerProcess(directory, freePort(), List.of(overrides));
+        var broker = new BrokerProcess(directory, ReservedPorts.take(), List.of(overrides));
         broker.awaitListening();
         return broker;
     }
@@ -73,8 +70,7 @@ public final class BrokerProcess implements AutoCloseable {
     /// @param settings by the id of the node; `{port}` in a value is its port
     public static List<BrokerProcess> startCluster(
             Path directory, int nodes, String host, IntFunction<Map<String, String>> settings) throws IOException {
-        List<Integer> ports =
-                Stream.generate(BrokerProcess::freePort).limit(nodes).toList();
+        List<Integer> ports = Stream.generate(ReservedPorts::take).limit(nodes).toList();
         String voters = IntStream.rangeClosed(1, nodes)
                 .mapToObj(id -> "%s@%s:%s".formatted(id, host, ports.get(id - 1)))
                 .collect(Collectors.joining(","));
@@ -216,16 +212,6 @@ public final class BrokerProcess implements AutoCloseable {
             return Optional.of(true);
         } catch (IOException e) {
             return Optional.empty();
-        }
-    }
-
-    /// One that this process has not used: a node that was stopped gets its port back.
-    public static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            int port = socket.getLocalPort();
-            return USED_PORTS.add(port) ? port : freePort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -74,20 +74,28 @@ class ZeroCopyIT {
             Path snapshots = broker.logDirectory().resolve("__cluster_metadata-0");
             await().atMost(Duration.ofSeconds(20)).until(() -> newest(snapshots).isPresent());
 
-            FetchSnapshotResponse response =
-                    connection.ask(snapshotRequest(broker, newest(snapshots).orElseThrow()));
+            // Only the newest snapshot is served, and another can be written at any moment.
+            int copied = await().atMost(Duration.ofSeconds(20))
+                    .until(
+                            () -> fetchSnapshot(
+                                    broker, connection, newest(snapshots).orElseThrow()),
+                            bytes -> bytes > 0);
 
-            long copied = response.data()
-                    .topics()
-                    .getFirst()
-                    .partitions()
-                    .getFirst()
-                    .unalignedRecords()
-                    .sizeInBytes();
-            assertThat(copied).isPositive();
             assertThat(broker.metric(ZERO_COPY)).isGreaterThanOrEqualTo((double) RECORDS * RECORD_BYTES);
             assertThat(broker.metric(FETCHED) - broker.metric(ZERO_COPY)).isEqualTo(copied);
         }
+    }
+
+    private static int fetchSnapshot(BrokerProcess broker, RawConnection connection, String name)
+            throws IOException, InterruptedException, ExecutionException {
+        FetchSnapshotResponse response = connection.ask(snapshotRequest(broker, name));
+        return response.data()
+                .topics()
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .unalignedRecords()
+                .sizeInBytes();
     }
 
     /// Name of the newest snapshot, `<end offset>-<epoch>.checkpoint`.

@@ -39,6 +39,7 @@ class OurFilesIT {
     private static final int RECORDS = 500;
     private static final int KEYS = 40;
     private static final int GROUPS = 10;
+    private static final long SEGMENT_MS = 200;
     private static final long ROUNDS = 40;
 
     @TempDir
@@ -82,9 +83,7 @@ class OurFilesIT {
                 for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
                     write(broker.bootstrapServers(), codec);
                 }
-                for (long round = 1; round <= ROUNDS; round++) {
-                    commit(admin, round);
-                }
+                commitAllRounds(admin);
                 awaitCompaction(data, "__consumer_offsets", GROUPS * ROUNDS / 2);
                 awaitCompaction(data, "compacted", 2 * RECORDS);
             }
@@ -110,9 +109,7 @@ class OurFilesIT {
                 createTopics(broker.bootstrapServers());
                 commit(admin, 0);
                 rollEarly(admin);
-                for (long round = 1; round <= ROUNDS; round++) {
-                    commit(admin, round);
-                }
+                commitAllRounds(admin);
                 awaitCompaction(broker.logDirectory(), "__consumer_offsets", GROUPS * ROUNDS / 2);
             }
             broker.kill();
@@ -131,11 +128,22 @@ class OurFilesIT {
 
     /// The active segment is never compacted, and a commit is small.
     private static void rollEarly(Admin admin) throws ExecutionException, InterruptedException {
-        var rolls = new AlterConfigOp(new ConfigEntry("segment.ms", "200"), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "__consumer_offsets"), List.of(rolls)))
+        var rolls =
+                new AlterConfigOp(new ConfigEntry("segment.ms", Long.toString(SEGMENT_MS)), AlterConfigOp.OpType.SET);
+        var cleans = new AlterConfigOp(new ConfigEntry("min.cleanable.dirty.ratio", "0"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, "__consumer_offsets"), List.of(rolls, cleans)))
                 .all()
                 .get();
+    }
+
+    /// However fast the commits are, the last round finds its segment too old, and so closes it.
+    private static void commitAllRounds(Admin admin) throws ExecutionException, InterruptedException {
+        for (long round = 1; round < ROUNDS; round++) {
+            commit(admin, round);
+        }
+        Thread.sleep(2 * SEGMENT_MS);
+        commit(admin, ROUNDS);
     }
 
     private static void commit(Admin admin, long offset) throws ExecutionException, InterruptedException {

@@ -45,7 +45,7 @@ final class Masks {
                 String port = port(address);
                 masked = masked.replace(address, "<address>")
                         .replace("localhost:" + port, "<address>")
-                        .replace(port, "<port>");
+                        .replaceAll("\\b" + port + "\\b", "<port>");
             }
         }
         for (Mask mask : EVERYWHERE) {

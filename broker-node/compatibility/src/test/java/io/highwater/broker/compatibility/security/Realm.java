@@ -2,8 +2,8 @@ package io.highwater.broker.compatibility.security;
 
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.broker.compatibility.BrokerProcess;
 import io.highwater.broker.compatibility.Command;
+import io.highwater.testing.kafka.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ record Realm(Path directory, Process kdc) implements AutoCloseable {
     private static final String PROPERTY = "java.security.krb5.conf";
 
     static Realm start(Path directory) throws Exception {
-        int port = BrokerProcess.freePort();
+        int port = ReservedPorts.take();
         Path settings = Files.writeString(
                 Files.createDirectories(directory).resolve("krb5.conf"), """
                     [libdefaults]

@@ -232,7 +232,11 @@ class SecuredClusterIT {
                         new ConfigResource(ConfigResource.Type.BROKER, id),
                         List.of(new AlterConfigOp(
                                 new ConfigEntry("max.connections", "5000"), AlterConfigOp.OpType.SET)));
-                bob.incrementalAlterConfigs(change).all().get();
+                // Each node learns of the grant in its own time.
+                await().atMost(PATIENCE)
+                        .ignoreExceptions()
+                        .untilAsserted(
+                                () -> bob.incrementalAlterConfigs(change).all().get());
                 assertThatThrownBy(
                                 () -> eve.incrementalAlterConfigs(change).all().get())
                         .hasCauseInstanceOf(ClusterAuthorizationException.class);
@@ -305,7 +309,7 @@ class SecuredClusterIT {
     @Test
     void aNewKeyOfTheIssuerIsFetched() throws Exception {
         site.issuer().rotateKey();
-        await().ignoreExceptions().untilAsserted(() -> {
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
             try (var client = Admin.create(as("newcomer"))) {
                 assertThat(client.describeCluster().clusterId().get()).isNotEmpty();
             }

@@ -6,6 +6,7 @@ import io.highwater.broker.compatibility.BrokerProcess;
 import io.highwater.broker.compatibility.RawConnection;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
+import io.highwater.testing.kafka.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.requests.SaslHandshakeRequest;
 record SecuredNode(String open, String controller, String secure, String mutual, AutoCloseable process)
         implements AutoCloseable {
     static SecuredNode start(Site site, Path directory) throws Exception {
-        Object[] addresses = Stream.generate(() -> "localhost:" + BrokerProcess.freePort())
+        Object[] addresses = Stream.generate(() -> "localhost:" + ReservedPorts.take())
                 .limit(3)
                 .toArray();
         site.authority().issue("mutual", "mutual", 1);
@@ -72,7 +73,7 @@ record SecuredNode(String open, String controller, String secure, String mutual,
 
     private static Map.Entry<String, AutoCloseable> kafka(Site site, Path directory, Map<String, String> settings)
             throws Exception {
-        int port = BrokerProcess.freePort();
+        int port = ReservedPorts.take();
         var theirs = ApacheKafkaSettings.in(directory.resolve("kafka"))
                 .withFirstPort(port)
                 .withStaticVoters()

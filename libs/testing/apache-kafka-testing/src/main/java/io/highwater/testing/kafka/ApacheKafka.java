@@ -1,13 +1,12 @@
 package io.highwater.testing.kafka;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A cluster of Apache Kafka nodes (KRaft) on this machine's loopback address.
 ///
@@ -98,23 +97,13 @@ public final class ApacheKafka implements AutoCloseable {
         nodes.forEach(ApacheKafkaNode::awaitStop);
     }
 
-    private static List<Integer> ports(ApacheKafkaSettings settings) throws IOException {
+    private static List<Integer> ports(ApacheKafkaSettings settings) {
         int count = PORTS_PER_NODE * settings.nodes();
         if (settings.firstPort() > 0) {
             return IntStream.range(settings.firstPort(), settings.firstPort() + count)
                     .boxed()
                     .toList();
         }
-        var held = new ArrayList<ServerSocket>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-        }
+        return Stream.generate(ReservedPorts::take).limit(count).toList();
     }
 }

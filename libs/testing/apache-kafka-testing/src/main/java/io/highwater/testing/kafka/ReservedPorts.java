@@ -1,0 +1,56 @@
+package io.highwater.testing.kafka;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Ports for servers that start later, or start again. A port found by binding to 0 can meanwhile go to any other
+/// socket. These lie below the ephemeral ports, and a file lock keeps them from the user's other JVMs.
+///
+/// Thread-safety: any thread.
+public final class ReservedPorts {
+    private static final int FIRST = 30_100;
+    private static final int LAST = 32_767;
+
+    private static @Nullable FileChannel locks;
+    private static int next = FIRST;
+
+    private ReservedPorts() {}
+
+    /// A free port, reserved until this JVM ends.
+    ///
+    /// @throws IllegalStateException if all are taken
+    public static synchronized int take() {
+        try {
+            if (locks == null) {
+                String name = "highwater-ports-%s.lock".formatted(System.getProperty("user.name"));
+                locks = FileChannel.open(Path.of(System.getProperty("java.io.tmpdir"), name), CREATE, WRITE);
+            }
+            while (next <= LAST) {
+                int port = next++;
+                if (locks.tryLock(port, 1, false) != null && isFree(port)) {
+                    return port;
+                }
+            }
+            throw new IllegalStateException("the ports from %s to %s are all taken".formatted(FIRST, LAST));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isFree(int port) throws IOException {
+        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return true;
+        } catch (BindException _) {
+            return false;
+        }
+    }
+}
