@@ -35,10 +35,10 @@ class RollingUpgrade {
             Round.awaitWhole(cluster, TOPIC);
             var position = Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(7));
             admin.alterConsumerGroupOffsets("resting", position).all().get();
-            assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
-                    .doesNotContainKey("group.version");
+            Path current = Path.of(System.getProperty("broker.jar"));
+            assertThat(Files.mismatch(jar, current)).as("the jars differ").isNotNegative();
             Files.delete(jar);
-            Files.createSymbolicLink(jar, Path.of(System.getProperty("broker.jar")));
+            Files.createSymbolicLink(jar, current);
 
             FailOverIT.restartOneByOneUnnoticed(cluster, TOPIC);
 
