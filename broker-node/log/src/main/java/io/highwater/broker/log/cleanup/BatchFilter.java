@@ -103,7 +103,6 @@ final class BatchFilter {
             drop(batch, out);
         } else if (tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() <= latestMapped) {
             // Not before all its keys are mapped: tombstones age only when the older values are gone.
-
             recordsKept += kept;
             compacted.write(batch, newHorizonMs, out);
         } else if (kept == batch.recordCount()) {

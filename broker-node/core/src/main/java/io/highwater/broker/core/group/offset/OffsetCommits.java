@@ -114,6 +114,7 @@ public final class OffsetCommits {
         var stored = moving.stream().map(Commit::partition).collect(Collectors.toSet());
         for (var topic : response.topics()) {
             topic.partitions().stream()
+                    .filter(result -> result.errorCode() == ErrorCode.NONE.code())
                     .filter(result -> !stored.contains(new TopicPartition(topic.name(), result.partitionIndex())))
                     .forEach(result -> result.errorCode(ErrorCode.INVALID_COMMIT_OFFSET_SIZE.code()));
         }

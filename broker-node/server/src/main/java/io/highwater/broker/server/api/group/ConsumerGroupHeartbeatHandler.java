@@ -93,18 +93,21 @@ public final class ConsumerGroupHeartbeatHandler
             GroupCoordinator coordinator,
             RequestContext context,
             long nowMs) {
-        // Not before: a node that is starting knows no features yet, and clients give up at this
-        // answer.
+        // Not before: a node that is starting knows no features yet, and clients give up at this answer.
         Optional<String> obstacle = groups.consumerGroups().obstacle();
         if (obstacle.isPresent()) {
             complain(call, request.groupId(), obstacle.get(), nowMs);
             return List.of(new GroupEffect.Reply(
                     context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
         }
-        if (coordinator
-                .regexToResolve(request.groupId(), request.memberId(), nowMs)
-                .filter(regex -> searches.takeFailure(request.groupId(), regex))
-                .isPresent()) {
+        // A member may always leave, or name another expression.
+        String named = request.subscribedTopicRegex();
+        if (request.memberEpoch() >= 0
+                && coordinator
+                        .regexToResolve(request.groupId(), request.memberId(), nowMs)
+                        .filter(regex -> named == null || named.equals(regex))
+                        .filter(regex -> searches.takeFailure(request.groupId(), regex))
+                        .isPresent()) {
             return List.of(new GroupEffect.Reply(
                     context.token(),
                     refusal(call, ErrorCode.INVALID_REGULAR_EXPRESSION, "SubscribedTopicRegex is too complex.")));
