@@ -37,6 +37,7 @@
     <module>examples/trip-saga</module>
     <module>examples/tutorial</module>
     <module>console</module>
+    <module>application-host</module>
     <module>runner</module>
     <module>system-tests</module>
     <module>build/summary</module>

@@ -91,6 +91,13 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>application-host</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>runner</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

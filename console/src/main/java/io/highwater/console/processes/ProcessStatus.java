@@ -3,7 +3,13 @@ package io.highwater.console.processes;
 /// One process of the platform.
 ///
 /// @param pid 0 while it does not run
-public record ProcessStatus(String name, State state, long pid) {
+/// @param hasConsole whether the console itself runs in it, and so could not start it again
+public record ProcessStatus(String name, State state, long pid, boolean hasConsole) {
+    /// Of a process beside the console.
+    public ProcessStatus(String name, State state, long pid) {
+        this(name, state, pid, false);
+    }
+
     /// How it is.
     public enum State {
         HEALTHY,

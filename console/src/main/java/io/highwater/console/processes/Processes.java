@@ -10,6 +10,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import org.springframework.stereotype.Component;
 
@@ -20,6 +23,8 @@ public final class Processes {
     private static final String PROBE = ".probe";
     private static final String HOLD = ".hold";
     private static final int PROBES_AT_ONCE = 32;
+    private static final int AS_IF_KILLED = 128 + 9;
+    private static final Executor AFTER_THE_ANSWER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final String folder;
 
@@ -41,6 +46,10 @@ public final class Processes {
         ProcessHandle handle = handle(known(name))
                 .filter(running -> running.pid() == pid)
                 .orElseThrow(() -> ProblemException.conflict("This process of %s has ended already.".formatted(name)));
+        if (isOwn(handle)) {
+            endOwn(name, keepDown);
+            return;
+        }
         if (keepDown) {
             try {
                 Files.writeString(file(name + HOLD), "");
@@ -49,6 +58,18 @@ public final class Processes {
             }
         }
         handle.destroyForcibly();
+    }
+
+    private static boolean isOwn(ProcessHandle handle) {
+        return handle.equals(ProcessHandle.current());
+    }
+
+    /// Java refuses to signal its own process. A halt runs no shutdown hook either.
+    private static void endOwn(String name, boolean keepDown) {
+        if (keepDown) {
+            throw ProblemException.conflict("The console runs in %s, and could not start it again.".formatted(name));
+        }
+        AFTER_THE_ANSWER.execute(() -> Runtime.getRuntime().halt(AS_IF_KILLED));
     }
 
     /// Lets the runner start a process that was kept down.
@@ -92,12 +113,14 @@ public final class Processes {
             return new ProcessStatus(name, ProcessStatus.State.KEPT_DOWN, 0);
         }
         return handle(name)
-                .map(handle -> new ProcessStatus(name, health(name), handle.pid()))
+                .map(handle -> new ProcessStatus(name, health(name), handle.pid(), isOwn(handle)))
                 .orElse(new ProcessStatus(name, ProcessStatus.State.RESTARTING, 0));
     }
 
     private ProcessStatus.State health(String name) {
-        return read(name + PROBE).map(URI::create).filter(Probe::succeeds).isPresent()
+        return read(name + PROBE)
+                        .filter(addresses -> addresses.lines().map(URI::create).allMatch(Probe::succeeds))
+                        .isPresent()
                 ? ProcessStatus.State.HEALTHY
                 : ProcessStatus.State.NOT_READY;
     }

@@ -2,6 +2,7 @@ package io.highwater.runner.chaos;
 
 import io.highwater.runner.demo.ShopClient;
 import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.platform.Arrangement;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
@@ -44,6 +45,9 @@ public final class Chaos {
         out.printf(
                 "%s orders a second; '--seconds %s --seed %s' does the same to the same processes again: %s%n",
                 perSecond, duration.toSeconds(), seed, String.join(", ", processes));
+        if (processes.contains(Arrangement.HOST)) {
+            out.println(directory.arrangement().hostNote());
+        }
         var shop = new ShopClient(Addresses.in(directory));
         var run = Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
         var customers = new Customers(shop, run);

@@ -1,9 +1,12 @@
 package io.highwater.runner.command;
 
+import io.highwater.runner.platform.Arrangement;
 import io.highwater.runner.platform.Platform;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
+import java.util.HashSet;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +30,19 @@ final class UpCommand extends PlatformCommand {
             names = {"-v", "--verbose"},
             description = "Shows every line of every process, with whole ids, traces and fields.")
     private boolean verbose;
+
+    @Option(
+            names = "--light",
+            description = "Runs the applications in one JVM, which starts sooner and needs less memory. The data is the"
+                    + " same.")
+    private boolean light;
+
+    @Option(
+            names = "--without",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Leaves out a service, such as order-service, for you to run in an IDE. Repeatable.")
+    private Set<String> without = new HashSet<>();
 
     @Option(
             names = "--secure",
@@ -64,6 +80,7 @@ final class UpCommand extends PlatformCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        var arrangement = new Arrangement(light, without);
         RunDirectory directory = highwater().directory();
         Ports ports = highwater()
                 .givenPorts(brokers(directory))
@@ -75,7 +92,7 @@ final class UpCommand extends PlatformCommand {
             directory.secrets().generatePasswords();
         }
         var platform = new Platform(
-                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports);
+                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports, arrangement);
         return detach
                 ? platform.startDetached(healthTimeout.duration())
                 : platform.runInForeground(healthTimeout.duration(), verbose);

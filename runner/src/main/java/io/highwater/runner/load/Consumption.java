@@ -18,7 +18,16 @@ record Consumption(Map<String, Share> byProcess) {
     /// @param cpu      since they started
     /// @param memoryMb 0 where the system does not tell
     /// @param counters empty when it did not answer
-    record Share(Duration cpu, long memoryMb, ContextSwitches switches, Optional<Counters> counters) {}
+    record Share(Duration cpu, long memoryMb, ContextSwitches switches, Optional<Counters> counters) {
+        /// An application inside a process has only counters of its own.
+        static Share hosted(Optional<Counters> counters) {
+            return new Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, counters);
+        }
+
+        boolean isMeasured() {
+            return !cpu.isZero() || memoryMb > 0;
+        }
+    }
 
     private static final Share NOT_RUNNING =
             new Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, Optional.of(Counters.NONE));
@@ -32,6 +41,9 @@ record Consumption(Map<String, Share> byProcess) {
                             .handle(process)
                             .ifPresent(handle -> byProcess.put(
                                     process, share(handle, Counters.of(process, directory.ports(), http))));
+                }
+                for (var application : directory.arrangement().hosted()) {
+                    byProcess.put(application, Share.hosted(Counters.of(application, directory.ports(), http)));
                 }
             });
         }

@@ -122,16 +122,18 @@ public final class Load {
         if (!round.after().byProcess().isEmpty()) {
             out.printf("%-46s %13s %17s%n", "", "memory", "CPU for an order");
         }
-        round.after()
-                .byProcess()
-                .forEach((process, share) -> out.printf(
+        round.after().byProcess().forEach((process, share) -> {
+            if (share.isMeasured()) {
+                out.printf(
                         Locale.ROOT,
                         "%-46s %10s MB %14.1f ms%n",
                         process,
                         share.memoryMb(),
                         round.after().cpuSince(round.before(), process).toNanos()
                                 / 1e6
-                                / round.placed().size()));
+                                / round.placed().size());
+            }
+        });
         new Counts(round.before(), round.after(), round.placed().size()).print(out);
     }
 

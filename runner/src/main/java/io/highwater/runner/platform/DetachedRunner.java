@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A runner in the background, as `up --detach` starts it.
-record DetachedRunner(Installation installation, RunDirectory directory, Ports ports) {
+record DetachedRunner(Installation installation, RunDirectory directory, Ports ports, Arrangement arrangement) {
     private static final long POLL_MS = 100;
     private static final int LINES_OF_A_FAILURE = 40;
 
@@ -55,6 +55,10 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
                 directory.root().toString(),
                 "--health-timeout",
                 String.valueOf(patience.toSeconds())));
+        if (arrangement.light()) {
+            command.add("--light");
+        }
+        arrangement.without().forEach(name -> command.addAll(List.of("--without", name)));
         if (!installation.classArchives()) {
             command.add("--no-class-archives");
         }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,6 +29,15 @@ interface Health {
 
     static Health http(int port, String path) {
         return new Http(URI.create("http://localhost:" + port + path));
+    }
+
+    /// Names the first that is not well.
+    static Health ofAll(List<ProcessSpec> parts) {
+        return () -> parts.stream()
+                .filter(part -> !part.health().isWell())
+                .findFirst()
+                .map(part -> "waits for " + part.name())
+                .orElse("");
     }
 
     static Health postgres(int port, Secrets secrets) {

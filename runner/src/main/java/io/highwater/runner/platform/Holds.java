@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/// The files in `run/` through which the console watches processes and keeps them down. `NAME.probe` has the address at
-/// which a process answers. While `NAME.hold` exists, the process is not started again.
+/// The files in `run/` through which the console watches processes and keeps them down. `NAME.probe` has the addresses
+/// at which a process answers, one in a line. While `NAME.hold` exists, the process is not started again.
 record Holds(RunDirectory directory) {
     /// A new run starts all of its processes, and may have other ones than the last.
     void clear() {
@@ -23,12 +24,14 @@ record Holds(RunDirectory directory) {
 
     void offer(ProcessSpec process) {
         Ports ports = directory.ports();
-        String address = process.health() instanceof Health.Http(URI page)
-                ? page.toString()
-                : "tcp://localhost:" + ports.of(process.name());
+        List<String> addresses = process.parts().stream()
+                .map(part -> part.health() instanceof Health.Http(URI page)
+                        ? page.toString()
+                        : "tcp://localhost:" + ports.of(part.name()))
+                .toList();
         Path file = directory.folder("run").resolve(process.name() + ".probe");
         try {
-            Files.writeString(file, address + "\n");
+            Files.write(file, addresses);
         } catch (IOException e) {
             throw unwritable(file, e);
         }

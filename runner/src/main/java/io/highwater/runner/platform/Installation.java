@@ -75,6 +75,10 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         return jar("broker-node/server", "broker-server");
     }
 
+    Path hostJar() {
+        return jar("application-host", "application-host");
+    }
+
     Path serviceJar(String service) {
         return jar(service, service);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -18,11 +19,11 @@ import java.util.function.Consumer;
 record Launcher(Installation installation) {
     /// The services that have an archive. Those with JPA share the first, which therefore gains most.
     private static final List<String> TRAINERS =
-            List.of(Ports.ORDER, Ports.SAGA, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE);
+            List.of(Ports.ORDER, Ports.SAGA, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE, Arrangement.HOST);
 
     /// The last arguments of `java`.
     ///
-    /// @param service the name of its jar
+    /// @param service the name of its jar, or [Arrangement#HOST]
     List<String> arguments(String service) {
         try {
             Program program = program(service);
@@ -33,17 +34,31 @@ record Launcher(Installation installation) {
             }
             return service.equals(trainer) && writesArchives()
                     ? archive.training(classList(trainer))
-                    : List.of("-jar", program.jar().toString());
+                    : program.arguments();
         } catch (IOException e) {
-            throw new PlatformException("cannot unpack %s into %s: %s".formatted(service, installation.cache(), e), e);
+            throw notUnpacked(service, e);
         }
+    }
+
+    /// The plain jar of a service.
+    Path jar(String service) {
+        try {
+            return program(service).jar();
+        } catch (IOException e) {
+            throw notUnpacked(service, e);
+        }
+    }
+
+    private PlatformException notUnpacked(String service, IOException cause) {
+        return new PlatformException(
+                "cannot unpack %s into %s: %s".formatted(service, installation.cache(), cause), cause);
     }
 
     /// Deletes what a build has replaced, and writes the missing archives from what the running services have loaded.
     /// An interrupt ends it at once; the next start then goes on with it.
-    void prepareNextStart(Consumer<String> report) {
+    void prepareNextStart(List<String> running, Consumer<String> report) {
         try {
-            var lists = listsForMissingArchives();
+            var lists = listsForMissingArchives(running);
             removeOutdatedPrograms();
             for (var list : lists.entrySet()) {
                 archive(list.getKey())
@@ -60,10 +75,12 @@ record Launcher(Installation installation) {
     }
 
     /// All are read at once, because a service that is killed begins its list anew.
-    private Map<String, String> listsForMissingArchives() throws IOException {
+    private Map<String, String> listsForMissingArchives(List<String> running) throws IOException {
         var lists = new LinkedHashMap<String, String>();
         for (String trainer : TRAINERS) {
-            if (writesArchives() && !archive(trainer).exists()) {
+            if (writesArchives()
+                    && running.contains(trainer)
+                    && !archive(trainer).exists()) {
                 lists.put(trainer, Files.readString(classList(trainer)));
             }
         }
@@ -87,7 +104,8 @@ record Launcher(Installation installation) {
                 trainer,
                 program(trainer),
                 installation.java(),
-                installation.javaOptions(trainer.equals(Ports.CONSOLE) ? Ports.CONSOLE : "service"),
+                installation.javaOptions(
+                        List.of(Ports.CONSOLE, Arrangement.HOST).contains(trainer) ? trainer : "service"),
                 installation.cache().resolve("class-archives"));
     }
 
@@ -96,7 +114,16 @@ record Launcher(Installation installation) {
     }
 
     private Program program(String service) throws IOException {
-        return programs().of(installation.serviceJar(service));
+        return service.equals(Arrangement.HOST) ? host() : programs().of(installation.serviceJar(service));
+    }
+
+    /// With every application on its class path, so that one archive serves whichever are left out.
+    private Program host() throws IOException {
+        var applications = new LinkedHashSet<Program>();
+        for (String name : Applications.NAMES) {
+            applications.add(program(Applications.programOf(name)));
+        }
+        return Program.hosting(installation.hostJar(), "io.highwater.host.ApplicationHost", List.copyOf(applications));
     }
 
     private Programs programs() {

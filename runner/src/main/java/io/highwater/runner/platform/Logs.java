@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,15 @@ public final class Logs {
     /// @param processes only these processes' lines; all when empty
     /// @param text  only lines that contain it, also in their details; all when empty
     public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
-        processes.forEach(directory.ports()::of);
+        processes.stream().filter(process -> !process.equals(Arrangement.HOST)).forEach(directory.ports()::of);
+        var wanted = new ArrayList<>(processes);
+        if (processes.contains(Arrangement.HOST)) {
+            wanted.addAll(directory.arrangement().hosted());
+        }
         Path log = directory.log("platform");
         try {
             do {
-                printFile(log, line -> printLine(line, processes, text), follow);
+                printFile(log, line -> printLine(line, wanted, text), follow);
             } while (follow);
             return 0;
         } catch (NoSuchFileException e) {

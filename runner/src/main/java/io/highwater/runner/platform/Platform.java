@@ -9,7 +9,6 @@ import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,13 +25,20 @@ public final class Platform {
     private final Installation installation;
     private final RunDirectory directory;
     private final Ports ports;
+    private final Arrangement arrangement;
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
+    /// Arranged as it ran last in the directory.
     public Platform(Installation installation, RunDirectory directory, Ports ports) {
+        this(installation, directory, ports, directory.arrangement());
+    }
+
+    public Platform(Installation installation, RunDirectory directory, Ports ports, Arrangement arrangement) {
         this.installation = installation;
         this.directory = directory;
         this.ports = ports;
+        this.arrangement = arrangement;
     }
 
     /// Runs until Ctrl-C or [#stopDetached]. Returns the exit code.
@@ -46,11 +52,12 @@ public final class Platform {
     ///
     /// @param verbose whether to print every line of the log whole
     public int runInForeground(Duration healthTimeout, boolean verbose) {
-        installation.refuseIncomplete(ports.isBrokerBundled());
+        refuseIncomplete();
         refuseUnusableCluster();
         try (var lock = lock()) {
             refuseTakenPorts();
             directory.writePorts(ports);
+            directory.writeArrangement(arrangement);
             new Holds(directory).clear();
             directory.writeRunner();
             return run(healthTimeout, verbose);
@@ -71,12 +78,12 @@ public final class Platform {
             throw new PlatformException(
                     "a platform runs in %s already; './highwater down' stops it".formatted(directory.root()));
         }
-        installation.refuseIncomplete(ports.isBrokerBundled());
+        refuseIncomplete();
         refuseUnusableCluster();
         stopLeftOvers();
         refuseTakenPorts();
         directory.writePorts(ports);
-        new DetachedRunner(installation, directory, ports).start(healthTimeout, System.out);
+        new DetachedRunner(installation, directory, ports, arrangement).start(healthTimeout, System.out);
         new Status(installation, directory, ports).print(System.out);
         System.out.printf(
                 Locale.ROOT,
@@ -106,21 +113,27 @@ public final class Platform {
         if (processes.isEmpty()) {
             throw new PlatformException("kill takes the names of processes; './highwater status' lists them");
         }
-        for (String process : processes) {
+        Arrangement arrangement = directory.arrangement();
+        for (String process :
+                processes.stream().map(arrangement::processOf).distinct().toList()) {
             directory
                     .handle(process)
                     .orElseThrow(() -> new PlatformException(
                             "'%s' does not run here; './highwater status' lists the processes".formatted(process)))
                     .destroyForcibly();
             System.out.println("killed " + process);
+            if (process.equals(Arrangement.HOST)) {
+                System.out.println(arrangement.hostNote());
+            }
         }
         return 0;
     }
 
     private int run(Duration healthTimeout, boolean verbose) {
         var processes = new Processes(installation, ports)
-                .all().stream()
-                        .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL)
+                .all(arrangement).stream()
+                        .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL
+                                && process.kind() != ProcessSpec.Kind.LEFT_OUT)
                         .toList();
         try (var narrator = new Narrator(directory, verbose)) {
             var supervised = processes.stream()
@@ -130,7 +143,9 @@ public final class Platform {
             narrator.start();
             var archiver = Thread.ofPlatform()
                     .name("archiver")
-                    .unstarted(() -> new Launcher(installation).prepareNextStart(narrator::say));
+                    .unstarted(() -> new Launcher(installation)
+                            .prepareNextStart(
+                                    processes.stream().map(ProcessSpec::name).toList(), narrator::say));
             try {
                 var report = new StartReport(directory);
                 report.clear();
@@ -250,9 +265,7 @@ public final class Platform {
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE).stream()
-                .sorted(Comparator.comparingInt(process -> Processes.START_ORDER.indexOf(process.name())))
-                .toList());
+        return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE));
     }
 
     /// Services first, all at once; then what they stand on.
@@ -293,8 +306,9 @@ public final class Platform {
     /// Processes whose runner was killed go on without it; a new run wants their ports and files.
     private int stopLeftOvers() {
         int count = 0;
-        for (ProcessSpec process :
-                new Processes(installation, ports.withConnect(0)).all().reversed()) {
+        for (ProcessSpec process : new Processes(installation, ports.withConnect(0))
+                .all(directory.arrangement())
+                .reversed()) {
             var handle = directory.handle(process.name());
             if (handle.isPresent()) {
                 System.out.println("stopping " + process.name() + ", left over from an earlier run");
@@ -314,6 +328,13 @@ public final class Platform {
         return count;
     }
 
+    private void refuseIncomplete() {
+        installation.refuseIncomplete(ports.isBrokerBundled());
+        if (arrangement.light()) {
+            installation.hostJar();
+        }
+    }
+
     private void refuseUnusableCluster() {
         if (!ports.isBrokerBundled()) {
             GivenCluster.refuseUnusable(ports.bootstrapServers(), System.getenv());
@@ -321,7 +342,7 @@ public final class Platform {
     }
 
     private void refuseTakenPorts() {
-        List<String> taken = ports.taken();
+        List<String> taken = ports.without(arrangement.without()).taken();
         if (!taken.isEmpty()) {
             throw new PlatformException(String.join("\nhighwater: ", taken));
         }

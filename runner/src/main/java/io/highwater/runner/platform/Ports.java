@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -75,6 +76,13 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public Ports withConnect(int offset) {
         var ports = new LinkedHashMap<>(byName);
         ports.putIfAbsent(CONNECT, SharedSettings.read(System.getenv()).port(CONNECT) + offset);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    /// Without the ports of these processes.
+    Ports without(Set<String> names) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.keySet().removeAll(names);
         return new Ports(ports, bootstrapServers);
     }
 

@@ -7,35 +7,19 @@ import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Users;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What the platform consists of: the runner's counterpart of the compose file.
 final class Processes {
-    private static final String HEALTH = "/actuator/health";
-    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
+
     /// How many brokers vote for the controller: with three, one may be down.
     static final int VOTERS = 3;
-
-    /// First what an order needs. The relay waits for the migrations of the five services before it.
-    static final List<String> START_ORDER = List.of(
-            Ports.ORDER,
-            Ports.SAGA,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.NOTIFICATION,
-            Ports.RELAY,
-            Ports.INSIGHTS,
-            Ports.DEAD_LETTER_WORKER,
-            Ports.CONNECT,
-            Ports.CONSOLE);
 
     private static final int REPLICAS = 3;
     private static final String SECURED_LISTENER = "SASL_SSL";
@@ -43,13 +27,13 @@ final class Processes {
     private final Installation installation;
     private final Ports ports;
     private final Secrets secrets;
-    private final Launcher launcher;
+
     private final SharedSettings settings = SharedSettings.read(System.getenv());
 
     Processes(Installation installation, Ports ports) {
         this.installation = installation;
         this.ports = ports;
-        this.launcher = new Launcher(installation);
+
         this.secrets = installation.directory().secrets();
     }
 
@@ -69,78 +53,16 @@ final class Processes {
         }
     }
 
-    List<ProcessSpec> all() {
-        var processes = new ArrayList<>(List.of(console(), postgres(), redis()));
+    /// In the order of their start.
+    List<ProcessSpec> all(Arrangement arrangement) {
+        var applications = new Applications(installation, ports, settings);
+        var processes = new ArrayList<>(List.of(postgres(), redis()));
         processes.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
-        processes.addAll(services());
+        processes.addAll(applications.processes(arrangement));
         if (ports.hasConnect()) {
-            processes.add(connectWorker());
+            processes.add(applications.connectWorker());
         }
         return List.copyOf(processes);
-    }
-
-    private List<ProcessSpec> services() {
-        return List.of(
-                service(Ports.ORDER, Ports.ORDER, "/orders?userId=alice"),
-                service(Ports.INVENTORY, Ports.INVENTORY, "/stock"),
-                service(Ports.PAYMENT, Ports.PAYMENT, "/customers/alice/credit"),
-                service(Ports.SAGA, Ports.SAGA, "/sagas"),
-                service(Ports.NOTIFICATION, Ports.NOTIFICATION, "/notifications?userId=alice"),
-                service(
-                        Ports.DEAD_LETTER_WORKER,
-                        Ports.NOTIFICATION,
-                        HEALTH,
-                        "--highwater.notification.mode=dead-letter-worker"),
-                service(Ports.RELAY, Ports.RELAY, "/actuator/relay"),
-                service(Ports.INSIGHTS, Ports.INSIGHTS, "/insights"));
-    }
-
-    /// Without huge pages and C2: it has little work, and they take memory.
-    private ProcessSpec console() {
-        int port = ports.of(Ports.CONSOLE);
-        Addresses services = Addresses.local(ports);
-        Map<String, String> environment = environment(port);
-        for (ProcessSpec service : services()) {
-            String setting = service.name().replace('-', '_').toUpperCase(Locale.ROOT);
-            environment.put("HIGHWATER_CONSOLE_" + setting, services.of(service.name()));
-        }
-        // Every process works in that folder.
-        environment.put("HIGHWATER_CONSOLE_RUN_DIRECTORY", ".");
-        return new ProcessSpec(
-                Ports.CONSOLE,
-                Kind.SERVICE,
-                () -> {
-                    var command = plainJava(Ports.CONSOLE, Ports.CONSOLE);
-                    command.addAll(springBoot(Ports.CONSOLE, Ports.CONSOLE));
-                    return command;
-                },
-                environment,
-                Health.http(port, HEALTH),
-                services.of(Ports.CONSOLE));
-    }
-
-    private ProcessSpec connectWorker() {
-        int port = ports.of(Ports.CONNECT);
-        Map<String, String> environment = environment(port);
-        // Its REST API runs any connector, so other machines never reach it.
-        environment.put("SERVER_ADDRESS", "127.0.0.1");
-        environment.put(
-                "HIGHWATER_CONNECT_DATA_DIRECTORY",
-                installation.directory().root().resolve("connect").toString());
-        environment.put(
-                "HIGHWATER_CONNECT_SECRETS",
-                secrets.folder().resolve(Ports.CONNECT).toString());
-        return new ProcessSpec(
-                Ports.CONNECT,
-                Kind.SERVICE,
-                () -> {
-                    var command = java("service", Ports.CONNECT);
-                    command.addAll(launcher.arguments(Ports.CONNECT));
-                    return command;
-                },
-                environment,
-                Health.http(port, "/health"),
-                "http://localhost:" + port + "/connectors?expand=status");
     }
 
     private PostgresServer postgresServer() {
@@ -189,7 +111,7 @@ final class Processes {
                 name,
                 Kind.INFRASTRUCTURE,
                 () -> {
-                    var command = java("broker", Ports.BROKER);
+                    var command = new JavaCommand(installation, settings).tuned("broker", Ports.BROKER);
                     Path jar = installation.brokerJar();
                     // What the JVM learned when the broker rehearsed. From the cache of an older jar it would run
                     // the older classes.
@@ -244,78 +166,5 @@ final class Processes {
                 Map.of(),
                 Health.anyPort(ports.bootstrapServers()),
                 ports.bootstrapServers() + " (not started here)");
-    }
-
-    private ProcessSpec service(String name, String program, String page, String... arguments) {
-        int port = ports.of(name);
-        return new ProcessSpec(
-                name,
-                Kind.SERVICE,
-                () -> {
-                    var command = java("service", name);
-                    command.addAll(springBoot(name, program));
-                    command.addAll(List.of(arguments));
-                    return command;
-                },
-                environment(port),
-                Health.http(port, HEALTH),
-                "http://localhost:" + port + page);
-    }
-
-    private List<String> springBoot(String name, String program) {
-        // A service that is killed leaves its temporary files behind: in here they go with the data.
-        var words = new ArrayList<>(
-                List.of("-Djava.io.tmpdir=" + installation.directory().folder("tmp")));
-        words.addAll(launcher.arguments(program));
-        if (secrets.file(ProcessSettings.of(name)).isPresent()) {
-            // Relative to the working directory: Spring would split a path with a comma.
-            words.add("--spring.config.additional-location=file:../secrets/" + ProcessSettings.of(name));
-        }
-        return words;
-    }
-
-    /// @param kind which options of the JVM it takes: a file's name in `infrastructure/java`
-    private List<String> plainJava(String kind, String process) {
-        return new ArrayList<>(List.of(
-                installation.java().toString(), "@" + installation.javaOptions(kind), "-Xmx" + settings.heap(process)));
-    }
-
-    private List<String> java(String kind, String process) {
-        var command = plainJava(kind, process);
-        if (settings.compilesFully()) {
-            command.add("-XX:TieredStopAtLevel=4");
-        }
-        // Ten JVMs take turns on the cores, and each turn begins without translated addresses. Only Linux has the
-        // option.
-        if (Files.exists(HUGE_PAGES)) {
-            command.addAll(List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off"));
-        }
-        return command;
-    }
-
-    private Map<String, String> environment(int port) {
-        var environment = new LinkedHashMap<String, String>();
-        environment.put("SERVER_ADDRESS", settings.listenAddress());
-        environment.put("SERVER_PORT", String.valueOf(port));
-        environment.put("HIGHWATER_BOOTSTRAP_SERVERS", ports.effectiveBootstrapServers());
-        if (ports.isBrokerBundled()) {
-            // How to log in to another cluster, from the runner's environment, is not for the bundled one.
-            System.getenv().keySet().stream()
-                    .filter(name -> name.startsWith("HIGHWATER_KAFKA_"))
-                    .forEach(name -> environment.put(name, ""));
-        }
-        // The files keep all details. The narrator shortens the lines.
-        environment.put("HIGHWATER_LOG_FORMAT", "full");
-        environment.put("HIGHWATER_POSTGRES_HOST", "localhost");
-        environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));
-        environment.put("HIGHWATER_REDIS_HOST", "localhost");
-        environment.put("HIGHWATER_REDIS_PORT", String.valueOf(ports.of(Ports.REDIS)));
-        environment.put(
-                "HIGHWATER_RELAY_DATA_DIRECTORY",
-                installation.directory().folder("relay").toString());
-        environment.put(
-                "HIGHWATER_INSIGHTS_STATE_DIRECTORY",
-                installation.directory().root().resolve("insights").toString());
-        return environment;
     }
 }

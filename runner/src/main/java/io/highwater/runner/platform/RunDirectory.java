@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each process's
@@ -154,11 +155,7 @@ public record RunDirectory(Path root) {
         var properties = new Properties();
         ports.byName().forEach((name, port) -> properties.setProperty(name, String.valueOf(port)));
         properties.setProperty(BOOTSTRAP_SERVERS, ports.bootstrapServers());
-        try (Writer writer = Files.newBufferedWriter(portsFile())) {
-            properties.store(writer, "The ports of the platform that runs, or ran last, in this directory");
-        } catch (IOException e) {
-            throw new PlatformException("cannot write " + portsFile() + ": " + FileFault.reason(portsFile(), e), e);
-        }
+        write(properties, portsFile(), "The ports of the platform that runs, or ran last, in this directory");
     }
 
     /// Whether a platform ran here before.
@@ -168,20 +165,32 @@ public record RunDirectory(Path root) {
 
     /// The ports of the platform that runs here, or the usual ones where none ran yet.
     public Ports ports() {
-        var properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(portsFile())) {
-            properties.load(reader);
-        } catch (NoSuchFileException e) {
-            return Ports.of(0, new LinkedHashMap<>());
-        } catch (IOException e) {
-            throw new PlatformException("cannot read " + portsFile() + ": " + FileFault.reason(portsFile(), e), e);
-        }
+        return read(portsFile()).map(RunDirectory::portsIn).orElseGet(() -> Ports.of(0, Map.of()));
+    }
+
+    private static Ports portsIn(Properties properties) {
         var given = new LinkedHashMap<String, Integer>();
         Object bootstrapServers = properties.remove(BOOTSTRAP_SERVERS);
         properties
                 .stringPropertyNames()
                 .forEach(name -> given.put(name, Integer.valueOf(properties.getProperty(name))));
         return Ports.of(0, given, Ports.brokersIn(given)).withBootstrapServers(Objects.toString(bootstrapServers, ""));
+    }
+
+    void writeArrangement(Arrangement arrangement) {
+        var properties = new Properties();
+        properties.setProperty("light", String.valueOf(arrangement.light()));
+        properties.setProperty("without", String.join(",", arrangement.without()));
+        write(properties, arrangementFile(), "How the platform runs, or ran last, in this directory");
+    }
+
+    /// That of the platform that runs here, or ran last.
+    public Arrangement arrangement() {
+        var properties = read(arrangementFile()).orElseGet(Properties::new);
+        String without = properties.getProperty("without", "");
+        return new Arrangement(
+                Boolean.parseBoolean(properties.getProperty("light")),
+                without.isEmpty() ? Set.of() : Set.of(without.split(",")));
     }
 
     /// Remembers the cluster that a platform was moved to, for every start from now on.
@@ -223,5 +232,29 @@ public record RunDirectory(Path root) {
 
     private Path portsFile() {
         return folder("run").resolve("ports.properties");
+    }
+
+    private Path arrangementFile() {
+        return folder("run").resolve("arrangement.properties");
+    }
+
+    private static Optional<Properties> read(Path file) {
+        try (Reader reader = Files.newBufferedReader(file)) {
+            var properties = new Properties();
+            properties.load(reader);
+            return Optional.of(properties);
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new PlatformException("cannot read " + file + ": " + FileFault.reason(file, e), e);
+        }
+    }
+
+    private static void write(Properties properties, Path file, String comment) {
+        try (Writer writer = Files.newBufferedWriter(file)) {
+            properties.store(writer, comment);
+        } catch (IOException e) {
+            throw new PlatformException("cannot write " + file + ": " + FileFault.reason(file, e), e);
+        }
     }
 }

@@ -3,12 +3,15 @@ package io.highwater.runner.platform;
 import io.highwater.runner.platform.Progress.State;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Starts processes as [Progress] says, and tells how far they are. It never gives up: if the start stands still, it
 /// says why and goes on waiting.
@@ -28,6 +31,7 @@ final class Startup {
 
     private final long beginNs = System.nanoTime();
     private final Every telling = new Every(TELL_EVERY);
+    private final Set<String> started = new HashSet<>();
     private final RunDirectory directory;
     private final Narrator narrator;
     private final StartReport report;
@@ -56,7 +60,10 @@ final class Startup {
 
     /// In the order of the list. Returns whether all are healthy, false if asked to stop.
     boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
-        say("starting %s services".formatted(processes.size()));
+        say("starting %s services"
+                .formatted(processes.stream()
+                        .mapToInt(process -> process.spec().parts().size())
+                        .sum()));
         return start(processes, SERVICES_AT_ONCE);
     }
 
@@ -116,10 +123,21 @@ final class Startup {
     }
 
     private void checkHealth(SupervisedProcess process, Progress progress) {
-        if (process.spec().health().isWell()) {
-            progress.healthy(process.name(), now());
-            say("%s is healthy after %s".formatted(process.name(), elapsed()));
+        for (ProcessSpec part : starting(process)) {
+            if (part.health().isWell()) {
+                started.add(part.name());
+                say("%s is healthy after %s".formatted(part.name(), elapsed()));
+            }
         }
+        if (starting(process).isEmpty()) {
+            progress.healthy(process.name(), now());
+        }
+    }
+
+    private List<ProcessSpec> starting(SupervisedProcess process) {
+        return process.spec().parts().stream()
+                .filter(part -> !started.contains(part.name()))
+                .toList();
     }
 
     private String overview(Progress progress, List<SupervisedProcess> processes) {
@@ -144,14 +162,18 @@ final class Startup {
     private String diagnosis(List<SupervisedProcess> sick) {
         var message = new StringBuilder("no progress for %s s:".formatted(patience.toSeconds()));
         for (SupervisedProcess process : sick) {
-            Path log = directory.log(process.name());
-            message.append("\n%s (started %s times): %s; its log ends:\n%s\nread on in %s"
-                    .formatted(
-                            process.name(),
-                            process.restarts() + 1,
-                            process.spec().health().complaint(),
-                            Logs.lastLines(log, LINES_OF_A_SICK_PROCESS),
-                            log));
+            Stream.concat(Stream.of(process.spec()), starting(process).stream())
+                    .distinct()
+                    .forEach(part -> {
+                        Path log = directory.log(part.name());
+                        message.append("\n%s (started %s times): %s; its log ends:\n%s\nread on in %s"
+                                .formatted(
+                                        part.name(),
+                                        process.restarts() + 1,
+                                        part.health().complaint(),
+                                        Logs.lastLines(log, LINES_OF_A_SICK_PROCESS),
+                                        log));
+                    });
         }
         return message.append("\nThe other processes run on, and the start goes on as soon as it can.")
                 .toString();

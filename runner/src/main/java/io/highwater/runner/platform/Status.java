@@ -1,51 +1,53 @@
 package io.highwater.runner.platform;
 
 import java.io.PrintStream;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /// How each process of the platform with these ports is.
 public final class Status {
+    private static final String LINE = "%-32s %-8s %8s  %s%n";
+
     private final List<ProcessSpec> processes;
     private final RunDirectory directory;
 
     public Status(Installation installation, RunDirectory directory, Ports ports) {
-        this.processes = new Processes(installation, ports).all();
+        // The console is first, because a person opens it.
+        this.processes = new Processes(installation, ports)
+                .all(directory.arrangement()).stream()
+                        .sorted(Comparator.comparing(process -> !process.name().equals(Ports.CONSOLE)))
+                        .toList();
         this.directory = directory;
     }
 
-    /// What is wrong, by process; empty when all are healthy.
-    Map<String, String> complaints() {
-        var complaints = new LinkedHashMap<String, String>();
-        for (ProcessSpec process : processes) {
-            String complaint = process.health().complaint();
-            if (!complaint.isEmpty()) {
-                complaints.put(process.name(), complaint);
-            }
-        }
-        return complaints;
-    }
-
-    /// Prints one line a process; returns 0 only if all are healthy.
+    /// Prints one line a process, and one for each application inside a process. Returns 0 only if all are healthy,
+    /// apart from those that are left to the user.
     public int print(PrintStream out) {
-        Map<String, String> complaints = complaints();
+        boolean healthy = true;
         long all = 0;
         for (ProcessSpec process : processes) {
-            String complaint = complaints.get(process.name());
             long memory = directory.handle(process.name()).map(Memory::of).orElse(0L);
             all += memory;
-            out.printf(
-                    "%-32s %-8s %8s  %s%n",
-                    process.name(),
-                    complaint == null ? "healthy" : "SICK",
-                    megabytes(memory),
-                    complaint == null ? process.url() : complaint);
+            healthy &= print(process, megabytes(memory), out);
+            for (ProcessSpec application : process.hosted()) {
+                healthy &= print(application, "", out);
+            }
         }
         if (all > 0) {
             out.printf("%-32s %-8s %8s%n", "memory of all", "", megabytes(all));
         }
-        return complaints.isEmpty() ? 0 : 1;
+        return healthy ? 0 : 1;
+    }
+
+    private static boolean print(ProcessSpec process, String memory, PrintStream out) {
+        String complaint = process.health().complaint();
+        if (complaint.isEmpty()) {
+            out.printf(LINE, process.name(), "healthy", memory, process.url());
+            return true;
+        }
+        boolean isLeftOut = process.kind() == ProcessSpec.Kind.LEFT_OUT;
+        out.printf(LINE, process.name(), isLeftOut ? "left out" : "SICK", memory, complaint);
+        return isLeftOut;
     }
 
     private static String megabytes(long memory) {

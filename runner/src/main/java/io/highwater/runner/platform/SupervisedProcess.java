@@ -68,6 +68,7 @@ final class SupervisedProcess {
 
     void start() {
         narrator.follow(spec.name());
+        spec.hosted().forEach(application -> narrator.follow(application.name()));
         new Holds(directory).offer(spec);
         watcher = Thread.ofPlatform().name("watch-" + spec.name()).start(this::watch);
     }

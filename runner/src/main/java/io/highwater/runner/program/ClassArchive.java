@@ -13,6 +13,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The classes that a program takes from its libraries, parsed and verified (class data sharing). Every program
 /// with these libraries starts from it with half of the work, and all of them share its pages in memory.
@@ -59,14 +60,14 @@ public final class ClassArchive {
                 QUIET,
                 // The JVM demands that the class path begins as the archive's did.
                 "-cp",
-                file("jar") + File.pathSeparator + program.jar(),
+                file("jar") + File.pathSeparator + program.classPath(),
                 program.mainClass());
     }
 
     /// The JVM's arguments that run the trainer and list its classes.
     public List<String> training(Path classList) {
-        return List.of(
-                "-XX:DumpLoadedClassList=" + classList, "-jar", trainer.jar().toString());
+        return Stream.concat(Stream.of("-XX:DumpLoadedClassList=" + classList), trainer.arguments().stream())
+                .toList();
     }
 
     /// Takes 10 to 20 s of processor time, at a low priority.

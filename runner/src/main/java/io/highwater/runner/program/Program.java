@@ -1,17 +1,50 @@
 package io.highwater.runner.program;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// An application in a plain jar, whose manifest names its libraries.
-public record Program(Path jar, String mainClass, List<Path> libraries) {
+///
+/// @param hosted the jars of applications that it runs; its libraries are theirs
+public record Program(Path jar, String mainClass, List<Path> libraries, List<Path> hosted) {
     public Program {
         libraries = List.copyOf(libraries);
+        hosted = List.copyOf(hosted);
+    }
+
+    /// One that runs alone.
+    public Program(Path jar, String mainClass, List<Path> libraries) {
+        this(jar, mainClass, libraries, List.of());
+    }
+
+    /// One that runs other programs on a common class path.
+    public static Program hosting(Path jar, String mainClass, List<Program> programs) {
+        return new Program(
+                jar,
+                mainClass,
+                programs.stream()
+                        .flatMap(program -> program.libraries.stream())
+                        .distinct()
+                        .toList(),
+                programs.stream().map(Program::jar).toList());
+    }
+
+    /// The JVM's arguments that run it without a [ClassArchive].
+    public List<String> arguments() {
+        return hosted.isEmpty() ? List.of("-jar", jar.toString()) : List.of("-cp", classPath(), mainClass);
+    }
+
+    String classPath() {
+        return Stream.concat(Stream.of(jar), hosted.stream())
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     static Program read(Path jar) throws IOException {

@@ -42,7 +42,7 @@ class ComposeFileTest {
         processes = new Processes(
                         new Installation(CHECKOUT, new RunDirectory(data)),
                         Ports.of(0, Map.of()).withConnect(0))
-                .all();
+                .all(Arrangement.USUAL);
     }
 
     @Test

@@ -89,6 +89,7 @@ public final class Archives {
         programs.copy(root.resolve("runner/target/runner.jar"));
         programs.folder("lib").copyAll(root.resolve("runner/target/lib"));
         programs.copy(brokerJar());
+        programs.copy(root.resolve("application-host/target/application-host.jar"));
         home.copy(root.resolve("build/archives/platform/README.md"));
         for (var file : SETTINGS) {
             home.folder(Path.of(file).getParent()).copy(root.resolve(file));

@@ -1,0 +1,66 @@
+package io.highwater.host;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import ch.qos.logback.core.spi.FilterReply;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.bridge.SLF4JBridgeHandler;
+
+/// Hands each line to the log of the application whose thread writes it. The logger cannot tell: it is a static field
+/// of a class that all applications share.
+///
+/// Thread-safety: safe.
+final class LogRouter {
+    /// For the threads of the JVM itself.
+    private static final ApplicationLog COMMON = new ApplicationLog(System.out);
+
+    private static final ThreadLocal<@Nullable ApplicationLog> ASSIGNED = new InheritableThreadLocal<>();
+
+    private LogRouter() {}
+
+    /// Takes over SLF4J and `java.util.logging` for the whole JVM.
+    static void install() {
+        var shared = (LoggerContext) LoggerFactory.getILoggerFactory();
+        shared.reset();
+        shared.addTurboFilter(new Levels());
+        var lines = new Lines();
+        lines.setContext(shared);
+        lines.start();
+        shared.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines);
+        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        SLF4JBridgeHandler.install();
+    }
+
+    /// To this thread, and to those that descend from it.
+    static void assign(ApplicationLog log) {
+        ASSIGNED.set(log);
+    }
+
+    static ApplicationLog current() {
+        return Objects.requireNonNullElse(ASSIGNED.get(), COMMON);
+    }
+
+    private static final class Levels extends TurboFilter {
+        @Override
+        public FilterReply decide(
+                Marker marker, Logger logger, Level level, String format, Object[] arguments, Throwable thrown) {
+            return level.isGreaterOrEqual(current().logger(logger.getName()).getEffectiveLevel())
+                    ? FilterReply.ACCEPT
+                    : FilterReply.DENY;
+        }
+    }
+
+    private static final class Lines extends UnsynchronizedAppenderBase<ILoggingEvent> {
+        @Override
+        protected void append(ILoggingEvent event) {
+            current().write(event);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.highwater.runner.platform;
+
+import java.util.List;
+import java.util.Set;
+
+/// Which applications the runner starts, and in how many JVMs.
+///
+/// @param light whether they share one process, [#HOST]
+/// @param without those that the user starts, such as in an IDE
+public record Arrangement(boolean light, Set<String> without) {
+    /// The name of the process that the applications share.
+    public static final String HOST = "applications";
+
+    /// Every application as a process of its own.
+    public static final Arrangement USUAL = new Arrangement(false, Set.of());
+
+    /// @throws PlatformException if `without` names anything but an application
+    public Arrangement {
+        without = Set.copyOf(without);
+        for (String name : without) {
+            if (!Applications.NAMES.contains(name)) {
+                throw new PlatformException(
+                        "--without takes %s but got '%s'".formatted(String.join(", ", Applications.NAMES), name));
+            }
+        }
+    }
+
+    /// The applications in [#HOST], in the order of their start; none unless [#light].
+    public List<String> hosted() {
+        return Applications.NAMES.stream()
+                .filter(name -> light && !without.contains(name))
+                .toList();
+    }
+
+    /// The process in which an application runs. Any other name stays as it is.
+    public String processOf(String name) {
+        return hosted().contains(name) ? HOST : name;
+    }
+
+    /// For a command that ends [#HOST].
+    public String hostNote() {
+        return "'%s' is one process with %s; they end together".formatted(HOST, String.join(", ", hosted()));
+    }
+}
