@@ -1,7 +1,6 @@
 package io.highwater.host;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +14,6 @@ import org.springframework.boot.logging.LoggingSystem;
 ///     b.jar logs/b.log --server.port=8082
 /// ```
 public final class ApplicationHost {
-    /// An application that takes longer may wait for its database, and must not keep the others from starting.
-    private static final Duration TURN = Duration.ofMillis(Long.getLong("turn", 15000));
 
     private ApplicationHost() {}
 
@@ -31,10 +28,13 @@ public final class ApplicationHost {
         }
         LogRouter.install();
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, HostedLoggingSystem.class.getName());
+        // Its one thread for the JVM would prepare the libraries of all with the class loader of the first.
+        System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         // A JVM has room for one such factory, and only WAR files need it.
         TomcatURLStreamHandlerFactory.disable();
         for (Application application : applications) {
-            Thread.ofPlatform().name("main").start(() -> start(application)).join(TURN);
+            // One at a time: the static state of libraries is not made for applications that start together.
+            Thread.ofPlatform().name("main").start(() -> start(application)).join();
         }
     }
 

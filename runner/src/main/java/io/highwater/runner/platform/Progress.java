@@ -77,6 +77,11 @@ final class Progress {
         }
     }
 
+    /// An application inside a process has become healthy.
+    void advanced(long nowNs) {
+        progressNs = nowNs;
+    }
+
     void healthy(String process, long nowNs) {
         advance(process, new Start(State.HEALTHY, Duration.ZERO, nowNs));
     }

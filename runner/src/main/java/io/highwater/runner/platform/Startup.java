@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -60,10 +61,7 @@ final class Startup {
 
     /// In the order of the list. Returns whether all are healthy, false if asked to stop.
     boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
-        say("starting %s services"
-                .formatted(processes.stream()
-                        .mapToInt(process -> process.spec().parts().size())
-                        .sum()));
+        say("starting %s services".formatted(parts(processes).size()));
         return start(processes, SERVICES_AT_ONCE);
     }
 
@@ -118,7 +116,10 @@ final class Startup {
         if (process.isPreparing()) {
             progress.preparing(process.name(), now());
         } else {
-            progress.measured(process.name(), process.processorTime(), process.restarts(), now());
+            // Many applications that wait take as much processor time as one that starts slowly.
+            Duration ofOne =
+                    process.processorTime().dividedBy(process.spec().parts().size());
+            progress.measured(process.name(), ofOne, process.restarts(), now());
         }
     }
 
@@ -126,6 +127,7 @@ final class Startup {
         for (ProcessSpec part : starting(process)) {
             if (part.health().isWell()) {
                 started.add(part.name());
+                progress.advanced(now());
                 say("%s is healthy after %s".formatted(part.name(), elapsed()));
             }
         }
@@ -141,18 +143,26 @@ final class Startup {
     }
 
     private String overview(Progress progress, List<SupervisedProcess> processes) {
-        return named(progress.processes(State.WORKING, State.IDLE), processes).stream()
-                .map(process -> progress.processes(State.IDLE).contains(process.name())
-                        ? "%s (%s)"
-                                .formatted(
-                                        process.name(),
-                                        shortened(process.spec().health().complaint()))
-                        : process.name())
-                .collect(Collectors.joining(
-                        ", ",
-                        "%s of %s healthy after %s; starting: "
-                                .formatted(progress.processes(State.HEALTHY).size(), processes.size(), elapsed()),
-                        ""));
+        var starting = new StringJoiner(", ");
+        for (SupervisedProcess process : named(progress.processes(State.WORKING, State.IDLE), processes)) {
+            ProcessSpec next = starting(process).getFirst();
+            starting.add(
+                    progress.processes(State.IDLE).contains(process.name())
+                            ? "%s (%s)"
+                                    .formatted(
+                                            next.name(), shortened(next.health().complaint()))
+                            : next.name());
+        }
+        List<String> all = parts(processes);
+        return "%s of %s healthy after %s; starting: %s"
+                .formatted(all.stream().filter(started::contains).count(), all.size(), elapsed(), starting);
+    }
+
+    private static List<String> parts(List<SupervisedProcess> processes) {
+        return processes.stream()
+                .flatMap(process -> process.spec().parts().stream())
+                .map(ProcessSpec::name)
+                .toList();
     }
 
     private static String shortened(String complaint) {
