@@ -51,6 +51,8 @@
     <libraries.java.release>21</libraries.java.release>
     <oldest.maven.version>3.8.7</oldest.maven.version>
     <format.skip>false</format.skip>
+    <!-- Applications set it to false, so that spring-boot:run with -am passes over their libraries. -->
+    <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- Only the libraries, the broker and this POM are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Of unit and integration tests alike; Failsafe alone heeds only skipITs. -->
@@ -91,6 +93,8 @@
     <springdoc.version>3.2.0</springdoc.version>
     <surefire.version>3.6.1</surefire.version>
     <twilio.version>13.0.1</twilio.version>
+    <!-- Its last release. OpenTelemetry's BOM no longer has it. -->
+    <zipkin-exporter.version>1.64.0</zipkin-exporter.version>
     <zstd.version>1.5.7-17</zstd.version>
 
     <!-- The JVMs of tests live for a minute, and spend much of it on loading classes. Modules may add arguments. -->
@@ -218,6 +222,11 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>log-format</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>trace-export</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -498,6 +507,10 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-maven-plugin</artifactId>
           <version>${spring-boot.version}</version>
+          <configuration>
+            <!-- Where ./data is. -->
+            <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+          </configuration>
           <executions>
             <execution>
               <id>repackage</id>

@@ -19,6 +19,7 @@
     <module>files</module>
     <module>kafka-access</module>
     <module>log-format</module>
+    <module>trace-export</module>
     <module>listeners</module>
     <module>message-type</module>
     <module>outbox</module>

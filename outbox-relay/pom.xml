@@ -12,6 +12,10 @@
   <name>Highwater :: Outbox Relay</name>
   <description>Streams outbox rows into the broker with embedded Debezium</description>
 
+  <properties>
+    <spring-boot.run.skip>false</spring-boot.run.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>
@@ -40,6 +44,14 @@
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>log-format</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>trace-export</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -12,6 +12,10 @@
   <name>Highwater :: Examples :: Best Sellers</name>
   <description>A table, a join and a window in the DSL of Kafka Streams</description>
 
+  <properties>
+    <spring-boot.run.skip>false</spring-boot.run.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

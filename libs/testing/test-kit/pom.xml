@@ -107,6 +107,10 @@
           <artifactId>rest-access</artifactId>
         </exclusion>
         <exclusion>
+          <groupId>io.highwater</groupId>
+          <artifactId>trace-export</artifactId>
+        </exclusion>
+        <exclusion>
           <groupId>org.springframework.boot</groupId>
           <artifactId>*</artifactId>
         </exclusion>

@@ -24,6 +24,10 @@ management:
       show-details: always
       probes:
         enabled: true
+  tracing:
+    sampling:
+      # The relay begins no trace. It adds a span to the trace of each row.
+      probability: 0
   metrics:
     tags:
       application: ${spring.application.name}

@@ -142,7 +142,7 @@ public final class BatchForwarder implements Forwarder {
     }
 
     private void sent(OutboxRow row, RecordMetadata metadata) {
-        listener.sent(row.created());
+        listener.sent(row);
         RowLog.forwarded(row, metadata);
     }
 

@@ -7,6 +7,11 @@ public interface ForwardingListener {
     /// The broker has acknowledged a row that was written at `created`.
     void sent(Instant created);
 
+    /// The same, with the whole row.
+    default void sent(OutboxRow row) {
+        sent(row.created());
+    }
+
     /// A row was quarantined.
     void quarantined(Refusal.Reason reason);
 

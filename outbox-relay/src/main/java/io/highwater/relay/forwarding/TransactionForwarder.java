@@ -152,7 +152,7 @@ public final class TransactionForwarder implements Forwarder {
         for (var parcel : parcels) {
             switch (parcel) {
                 case Parcel.Row(var _, var row, var _) -> {
-                    listener.sent(row.created());
+                    listener.sent(row);
                     RowLog.forwarded(row, answer.next().resultNow());
                 }
                 case Parcel.Refused(var _, var refusal, var _) -> {

@@ -2,6 +2,7 @@ package io.highwater.relay.source;
 
 import io.highwater.relay.supervision.SourceRelay;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
@@ -24,9 +26,18 @@ public class Relays implements SmartLifecycle {
     private final Map<String, SourceRelay> relays = new LinkedHashMap<>();
     private volatile boolean running;
 
+    /// Without spans.
     public Relays(RelaySettings settings, MeterRegistry meters) {
+        this(settings, meters, Optional.empty());
+    }
+
+    @Autowired
+    Relays(RelaySettings settings, MeterRegistry meters, Optional<OpenTelemetry> telemetry) {
         for (var source : settings.enabledSources()) {
-            relays.put(source.name(), new SourceRelay(source, settings, Clock.systemUTC(), meters));
+            relays.put(
+                    source.name(),
+                    new SourceRelay(
+                            source, settings, Clock.systemUTC(), meters, telemetry.orElseGet(OpenTelemetry::noop)));
         }
     }
 

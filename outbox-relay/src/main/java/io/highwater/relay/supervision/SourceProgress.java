@@ -2,6 +2,7 @@ package io.highwater.relay.supervision;
 
 import io.highwater.relay.continuity.Start;
 import io.highwater.relay.forwarding.ForwardingListener;
+import io.highwater.relay.forwarding.OutboxRow;
 import io.highwater.relay.forwarding.Refusal;
 import io.highwater.relay.healing.HealingListener;
 import io.highwater.relay.source.Link;
@@ -26,6 +27,7 @@ final class SourceProgress implements ForwardingListener, HealingListener {
     private final Source source;
     private final Clock clock;
     private final MeterRegistry meters;
+    private final RowSpans spans;
     private final Counter sentRows;
     private final Counter slotHeals;
     private final Counter heals;
@@ -37,10 +39,11 @@ final class SourceProgress implements ForwardingListener, HealingListener {
     private volatile @Nullable Obstacle waiting;
     private volatile @Nullable Instant completeUpTo;
 
-    SourceProgress(Source source, Clock clock, MeterRegistry meters) {
+    SourceProgress(Source source, Clock clock, MeterRegistry meters, RowSpans spans) {
         this.source = source;
         this.clock = clock;
         this.meters = meters;
+        this.spans = spans;
         this.sentRows = Counter.builder("highwater.relay.sent")
                 .description("Outbox rows that the broker has acknowledged, repeats included")
                 .tag("source", source.name())
@@ -66,6 +69,12 @@ final class SourceProgress implements ForwardingListener, HealingListener {
     @Override
     public void checksCatalog() {
         catalogChecks.increment();
+    }
+
+    @Override
+    public void sent(OutboxRow row) {
+        sent(row.created());
+        spans.sent(row, clock.instant());
     }
 
     @Override

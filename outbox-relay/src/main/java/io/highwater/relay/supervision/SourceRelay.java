@@ -15,6 +15,7 @@ import io.highwater.relay.supervision.Supervisor.Effect;
 import io.highwater.relay.supervision.Supervisor.Event;
 import io.highwater.relay.supervision.Supervisor.State;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -46,11 +47,17 @@ public final class SourceRelay {
     private final Supervisor supervisor = new Supervisor();
     private @Nullable EngineRun run;
 
+    /// Without spans.
     public SourceRelay(Source source, RelaySettings settings, Clock clock, MeterRegistry meters) {
+        this(source, settings, clock, meters, OpenTelemetry.noop());
+    }
+
+    public SourceRelay(
+            Source source, RelaySettings settings, Clock clock, MeterRegistry meters, OpenTelemetry telemetry) {
         this.source = source;
         this.settings = settings;
         this.clock = clock;
-        this.progress = new SourceProgress(source, clock, meters);
+        this.progress = new SourceProgress(source, clock, meters, new RowSpans(telemetry));
         this.report = new SourceReport(source, clock, progress, meters);
         this.walWatch = new LogWatch(source, report);
         this.arbiter = new Arbiter(settings.heartbeatInterval());

@@ -1,0 +1,44 @@
+package io.highwater.relay.supervision;
+
+import io.highwater.relay.forwarding.OutboxRow;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.Context;
+import java.time.Instant;
+
+/// Adds a row's time in the outbox to the trace that wrote it. The record keeps the row's own `traceparent`, so that a
+/// repeated record is equal to the first.
+///
+/// Thread-safety: safe.
+final class RowSpans {
+
+    private final Tracer tracer;
+
+    RowSpans(OpenTelemetry telemetry) {
+        this.tracer = telemetry.getTracer("io.highwater.relay");
+    }
+
+    /// Does nothing for a row without a sampled trace.
+    void sent(OutboxRow row, Instant acknowledged) {
+        Context writer = W3CTraceContextPropagator.getInstance()
+                .extract(Context.root(), row.columns(), (columns, name) -> columns == null ? null : columns.get(name));
+        if (!Span.fromContext(writer).getSpanContext().isSampled()) {
+            return;
+        }
+        tracer.spanBuilder("send " + row.topic())
+                .setParent(writer)
+                .setSpanKind(SpanKind.PRODUCER)
+                // The database's clock may be ahead.
+                .setStartTimestamp(row.created().isBefore(acknowledged) ? row.created() : acknowledged)
+                .setAttribute("messaging.system", "kafka")
+                .setAttribute("messaging.operation.name", "send")
+                .setAttribute("messaging.destination.name", row.topic())
+                .setAttribute("messaging.message.id", row.id())
+                .setAttribute("cloudevents.event_type", row.type())
+                .startSpan()
+                .end(acknowledged);
+    }
+}
