@@ -27,6 +27,7 @@ final class Applications {
 
     private static final String HEALTH = "/actuator/health";
     private static final String PORT = "SERVER_PORT";
+    private static final String RUN_DIRECTORY = "HIGHWATER_CONSOLE_RUN_DIRECTORY";
     private static final String RELAY_MEMORY = "HIGHWATER_RELAY_ENGINE_MEMORY";
 
     /// What a person opens.
@@ -68,7 +69,7 @@ final class Applications {
         }
         for (String name : NAMES) {
             if (arrangement.without().contains(name)) {
-                processes.add(alone(name).leftOut());
+                processes.add(leftOut(alone(name)));
             } else if (!arrangement.light()) {
                 processes.add(alone(name));
             }
@@ -120,6 +121,26 @@ final class Applications {
                 "http://localhost:" + port + PAGES.getOrDefault(name, ""));
     }
 
+    /// With all of its settings as variables, which hold in any working directory.
+    private ProcessSpec leftOut(ProcessSpec application) {
+        String name = application.name();
+        var environment = new HashMap<>(application.environment());
+        environment.replace(
+                RUN_DIRECTORY, installation.directory().folder("run").toString());
+        secrets.file(ProcessSettings.of(name))
+                .ifPresent(file -> environment.put("SPRING_CONFIG_ADDITIONALLOCATION", "file:" + file));
+        if (name.equals(Ports.DEAD_LETTER_WORKER)) {
+            environment.put("HIGHWATER_NOTIFICATION_MODE", "dead-letter-worker");
+        }
+        return new ProcessSpec(
+                name,
+                Kind.LEFT_OUT,
+                List::of,
+                environment,
+                application.health(),
+                application.url() + " (not started here)");
+    }
+
     private ProcessSpec together(List<String> names) {
         List<ProcessSpec> hosted = names.stream().map(this::alone).toList();
         var environment = new HashMap<String, String>();
@@ -133,7 +154,7 @@ final class Applications {
                 () -> hostCommand(names),
                 environment,
                 Health.ofAll(hosted),
-                "one JVM for:",
+                "one JVM for the next %s".formatted(names.size()),
                 hosted);
     }
 
@@ -175,7 +196,7 @@ final class Applications {
                     "HIGHWATER_CONSOLE_" + setting, Addresses.local(ports).of(service));
         }
         // Every process works in that folder.
-        environment.put("HIGHWATER_CONSOLE_RUN_DIRECTORY", ".");
+        environment.put(RUN_DIRECTORY, ".");
         return environment;
     }
 

@@ -87,7 +87,8 @@ public final class Platform {
         new Status(installation, directory, ports).print(System.out);
         System.out.printf(
                 Locale.ROOT,
-                "all healthy after %.1f s; './highwater logs -f' shows the log, './highwater down' stops it%n",
+                "%s after %.1f s; './highwater logs -f' shows the log, './highwater down' stops it%n",
+                outcome(),
                 (System.nanoTime() - begin) / 1e9);
         System.out.println(whatToTry());
         return 0;
@@ -153,8 +154,8 @@ public final class Platform {
                 if (!startAll(supervised, startup)) {
                     return 0;
                 }
-                narrator.say("all healthy after %s; './highwater status' lists the processes, Ctrl-C stops them"
-                        .formatted(startup.elapsed()));
+                narrator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
+                        .formatted(outcome(), startup.elapsed()));
                 narrator.say(whatToTry());
                 narrator.allStarted();
                 report.end(StartReport.Outcome.HEALTHY);
@@ -215,17 +216,26 @@ public final class Platform {
         return name;
     }
 
+    private String outcome() {
+        return arrangement.without().isEmpty() ? "all healthy" : "started";
+    }
+
     private String whatToTry() {
         boolean needsToken = new Tokens(directory.secrets()).areNeeded();
-        return """
-            %sthe console is at http://localhost:%s; to place an order:
-            curl localhost:%s/orders%s -H 'Content-Type: application/json' \
-            -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'\
-            """.formatted(
-                        needsToken ? "requests need a token: TOKEN=$(./highwater token)\n" : "",
-                        ports.of(Ports.CONSOLE),
-                        ports.of(Ports.ORDER),
-                        needsToken ? " -H \"Authorization: Bearer $TOKEN\"" : "");
+        String leftOut = arrangement.without().stream()
+                .sorted()
+                .map(name -> new LeftOut(directory, name).howToStart())
+                .collect(Collectors.joining());
+        return leftOut
+                + """
+                %sthe console is at http://localhost:%s; to place an order:
+                curl localhost:%s/orders%s -H 'Content-Type: application/json' \
+                -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'\
+                """.formatted(
+                                needsToken ? "requests need a token: TOKEN=$(./highwater token)\n" : "",
+                                ports.of(Ports.CONSOLE),
+                                ports.of(Ports.ORDER),
+                                needsToken ? " -H \"Authorization: Bearer $TOKEN\"" : "");
     }
 
     private void startAddedBrokers(List<SupervisedProcess> supervised, Narrator narrator) {
@@ -248,6 +258,9 @@ public final class Platform {
     private boolean startAll(List<SupervisedProcess> processes, Startup startup) throws InterruptedException {
         var plan = new Processes(installation, ports);
         plan.writeSecrets();
+        plan.all(arrangement).stream()
+                .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
+                .forEach(process -> new LeftOut(directory, process.name()).writeVariables(process.environment()));
         if (!startup.startInfrastructure(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE))) {
             return false;
         }
@@ -264,6 +277,9 @@ public final class Platform {
                 && ConnectSlot.drop(
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
+        }
+        if (!arrangement.without().isEmpty()) {
+            startup.acceptMissingTables();
         }
         return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE));
     }

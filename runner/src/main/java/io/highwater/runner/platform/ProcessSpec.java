@@ -35,11 +35,6 @@ record ProcessSpec(
         return hosted.isEmpty() ? List.of(this) : hosted;
     }
 
-    /// The same, for the user to start.
-    ProcessSpec leftOut() {
-        return new ProcessSpec(name, Kind.LEFT_OUT, List::of, environment, health, url + " (not started here)");
-    }
-
     enum Kind {
         INFRASTRUCTURE,
         SERVICE,

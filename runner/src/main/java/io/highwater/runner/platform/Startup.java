@@ -26,6 +26,8 @@ final class Startup {
 
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
+    /// What the relay's health says of a service that has never run.
+    private static final String MISSING_TABLE = "does not exist in database";
 
     /// One more than cores, because each process also waits for the database and the brokers.
     private static final int SERVICES_AT_ONCE = Runtime.getRuntime().availableProcessors() + 1;
@@ -38,6 +40,7 @@ final class Startup {
     private final StartReport report;
     private final CountDownLatch stopRequested;
     private final Duration patience;
+    private boolean acceptsMissingTables;
 
     /// @param patience how long the start may stand still before that is reported
     Startup(
@@ -63,6 +66,11 @@ final class Startup {
     boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
         say("starting %s services".formatted(parts(processes).size()));
         return start(processes, SERVICES_AT_ONCE);
+    }
+
+    /// For a platform without some of its services: the relay may wait for their tables.
+    void acceptMissingTables() {
+        acceptsMissingTables = true;
     }
 
     void say(String line) {
@@ -94,6 +102,9 @@ final class Startup {
             }
             if (measuring.isDue()) {
                 eachStarting(progress, processes, process -> measure(process, progress));
+            }
+            if (acceptsMissingTables) {
+                acceptWaitingRelay(processes);
             }
             eachStarting(progress, processes, process -> checkHealth(process, progress));
             if (!stoodStill && progress.standsStill(now())) {
@@ -133,6 +144,18 @@ final class Startup {
         }
         if (starting(process).isEmpty()) {
             progress.healthy(process.name(), now());
+        }
+    }
+
+    /// Only when all others are healthy, and so have created their tables.
+    private void acceptWaitingRelay(List<SupervisedProcess> processes) {
+        var rest = processes.stream()
+                .flatMap(process -> starting(process).stream())
+                .toList();
+        if (rest.size() == 1 && rest.getFirst().health().complaint().contains(MISSING_TABLE)) {
+            started.add(rest.getFirst().name());
+            say("%s runs, and waits for the first start of what is left out"
+                    .formatted(rest.getFirst().name()));
         }
     }
 
