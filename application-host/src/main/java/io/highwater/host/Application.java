@@ -11,7 +11,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
 
-/// A Spring Boot application whose `main` only calls `SpringApplication.run`.
+/// A Spring Boot application. Its main class is the source of its context; its `main` method is not called.
 ///
 /// @param jar on the JVM's class path. Its manifest names the main class and the libraries
 /// @param log gets what the application would print as a process of its own

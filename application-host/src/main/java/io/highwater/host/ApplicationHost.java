@@ -2,6 +2,7 @@ package io.highwater.host;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.logging.LoggingSystem;
@@ -26,6 +27,8 @@ public final class ApplicationHost {
             fail(e.getMessage());
             return;
         }
+        // As the main method of order-insights does, which is not called: Kafka Streams refuses Arabic digits.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         LogRouter.install();
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, HostedLoggingSystem.class.getName());
         // Its one thread for the JVM would prepare the libraries of all with the class loader of the first.

@@ -3,10 +3,16 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -41,6 +47,9 @@ final class Platform implements AutoCloseable {
     /// `-Dplatform.connect=false` leaves Kafka Connect out, for measurements.
     private static final boolean WITH_CONNECT =
             FOR_FULL_TIER && !"false".equals(System.getProperty("platform.connect"));
+
+    /// The full tier kills single services. `-Dplatform.light=true` runs any test with the applications in one JVM.
+    private static final boolean LIGHT = !FOR_FULL_TIER || Boolean.getBoolean("platform.light");
 
     /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
@@ -139,7 +148,7 @@ final class Platform implements AutoCloseable {
             awaitClassArchive();
             run(Duration.ofMinutes(2), List.of("down"));
             // The other archives would cost more than they save before the tests end.
-            up("--secure", "--connect=false", "--no-class-archives");
+            up("--secure", "--light=" + LIGHT, "--connect=false", "--no-class-archives");
         }
         return this;
     }
@@ -155,6 +164,18 @@ final class Platform implements AutoCloseable {
     /// One call of the runner, to its end.
     Result runner(Duration limit, String... arguments) {
         return run(limit, List.of(arguments));
+    }
+
+    /// A request to an application, as its operator.
+    HttpResponse<String> ask(String application, String method, String path) throws IOException, InterruptedException {
+        var addresses = Addresses.in(directory());
+        var request = HttpRequest.newBuilder(URI.create(addresses.of(application) + path))
+                .timeout(Duration.ofMinutes(1))
+                .method(method, HttpRequest.BodyPublishers.noBody());
+        addresses.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+        try (var client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), BodyHandlers.ofString());
+        }
     }
 
     String log(String service) {
@@ -179,6 +200,7 @@ final class Platform implements AutoCloseable {
         platform.up(
                 "--secure=" + Boolean.getBoolean("platform.secure"),
                 "--connect=" + withConnect,
+                "--light=" + LIGHT,
                 "--no-class-archives=" + !FOR_FULL_TIER);
         return platform;
     }
@@ -213,6 +235,7 @@ final class Platform implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().putAll(cluster.environment());
+
             builder.environment().merge("JAVA_TOOL_OPTIONS", LOCALE, (given, locale) -> given + " " + locale);
             Process handle = builder.start();
             if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -28,7 +28,8 @@ public final class TraceExportAutoConfiguration {
     SpanExporter zipkinSpanExporter(Environment environment) {
         String endpoint = environment.getRequiredProperty(ENDPOINT).strip();
         // For OpenTelemetry an empty variable is not set.
-        if (endpoint.isEmpty()) {
+        String exporters = environment.getProperty("otel.traces.exporter", "");
+        if (endpoint.isEmpty() || !(exporters.isBlank() || exporters.contains("zipkin"))) {
             return SpanExporter.composite();
         }
         if (!endpoint.matches("https?://[^/\\s]+/\\S+")) {

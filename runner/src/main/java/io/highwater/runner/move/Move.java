@@ -27,6 +27,7 @@ public record Move(
 
     /// Returns the exit code.
     public int run() throws InterruptedException {
+        refuseLeftOut();
         Ports ports = directory.ports();
         boolean running = directory.runner().isPresent();
         if (running) {
@@ -40,6 +41,7 @@ public record Move(
     /// Says what [#run] would do, and moves nothing. A running platform runs on. The brokers of a stopped one run while
     /// they are asked. Returns 0 only if the move could begin.
     public int preview() throws InterruptedException {
+        refuseLeftOut();
         if (directory.isNew()) {
             throw new PlatformException(
                     "no platform ran in %s yet, so there is nothing to move".formatted(directory.root()));
@@ -58,6 +60,16 @@ public record Move(
                 }
             }
             return exitCode;
+        }
+    }
+
+    /// What the runner has not started it cannot stop, and that would go on writing to the old cluster.
+    private void refuseLeftOut() {
+        var without = directory.arrangement().without();
+        if (!without.isEmpty()) {
+            throw new PlatformException(
+                    "the platform was started without %s; stop that, and start the whole platform before a move"
+                            .formatted(String.join(", ", without)));
         }
     }
 

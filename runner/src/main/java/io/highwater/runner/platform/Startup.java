@@ -26,7 +26,7 @@ final class Startup {
 
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
-    /// What the relay's health says of a service that has never run.
+    /// What the relay logs of a service that has never run. With tokens, its health has no details.
     private static final String MISSING_TABLE = "does not exist in database";
 
     /// One more than cores, because each process also waits for the database and the brokers.
@@ -152,7 +152,9 @@ final class Startup {
         var rest = processes.stream()
                 .flatMap(process -> starting(process).stream())
                 .toList();
-        if (rest.size() == 1 && rest.getFirst().health().complaint().contains(MISSING_TABLE)) {
+        if (rest.size() == 1
+                && Logs.lastLines(directory.log(rest.getFirst().name()), LINES_OF_A_SICK_PROCESS)
+                        .contains(MISSING_TABLE)) {
             started.add(rest.getFirst().name());
             say("%s runs, and waits for the first start of what is left out"
                     .formatted(rest.getFirst().name()));

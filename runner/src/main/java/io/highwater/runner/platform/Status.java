@@ -15,7 +15,8 @@ public final class Status {
         // The console is first, because a person opens it.
         this.processes = new Processes(installation, ports)
                 .all(directory.arrangement()).stream()
-                        .sorted(Comparator.comparing(process -> !process.name().equals(Ports.CONSOLE)))
+                        .sorted(Comparator.comparing(
+                                process -> !process.parts().getFirst().name().equals(Ports.CONSOLE)))
                         .toList();
         this.directory = directory;
     }
