@@ -46,6 +46,7 @@ public final class TraceExportAutoConfiguration {
 
     /// Health checks, scrapes and the platform's own timers would bury the traces of orders. A failure is sent.
     @Bean
+    @ConditionalOnProperty(ENDPOINT)
     SpanExportingPredicate highwaterWithoutRoutine() {
         return span -> span.getError() != null || !isRoutine(span.getTags());
     }

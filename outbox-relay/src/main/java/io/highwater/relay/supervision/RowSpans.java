@@ -8,6 +8,7 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// Adds a row's time in the outbox to the trace that wrote it. The record keeps the row's own `traceparent`, so that a
 /// repeated record is equal to the first.
@@ -23,8 +24,7 @@ final class RowSpans {
 
     /// Does nothing for a row without a sampled trace.
     void sent(OutboxRow row, Instant acknowledged) {
-        Context writer = W3CTraceContextPropagator.getInstance()
-                .extract(Context.root(), row.columns(), (columns, name) -> columns == null ? null : columns.get(name));
+        Context writer = W3CTraceContextPropagator.getInstance().extract(Context.root(), row, RowSpans::header);
         if (!Span.fromContext(writer).getSpanContext().isSampled()) {
             return;
         }
@@ -40,5 +40,16 @@ final class RowSpans {
                 .setAttribute("cloudevents.event_type", row.type())
                 .startSpan()
                 .end(acknowledged);
+    }
+
+    private static @Nullable String header(@Nullable OutboxRow row, String name) {
+        if (row == null) {
+            return null;
+        }
+        return switch (name) {
+            case "traceparent" -> row.traceparent();
+            case "tracestate" -> row.tracestate();
+            default -> null;
+        };
     }
 }
