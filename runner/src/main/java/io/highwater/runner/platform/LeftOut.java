@@ -29,10 +29,12 @@ record LeftOut(RunDirectory directory, String name) {
             %s is left out; run its main class in an IDE, or: mvn -Punchecked -pl %s -am spring-boot:run
             %sit needs the variables in %s
             """.formatted(
-                name,
-                Applications.programOf(name),
-                name.equals(Ports.DEAD_LETTER_WORKER) ? "" : "with other ports, data or brokers, or with --secure, ",
-                variables());
+                        name,
+                        Applications.programOf(name),
+                        List.of(Ports.DEAD_LETTER_WORKER, Ports.CONSOLE).contains(name)
+                                ? ""
+                                : "with other ports, data or brokers, or with --secure, ",
+                        variables());
     }
 
     private Path variables() {
