@@ -16,6 +16,8 @@ import org.springframework.boot.logging.LoggingSystem;
 /// ```
 public final class ApplicationHost {
 
+    private static volatile boolean stopping;
+
     private ApplicationHost() {}
 
     /// @param arguments for each application its jar, its log file, and its own arguments, which begin with `--`
@@ -35,7 +37,11 @@ public final class ApplicationHost {
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         // A JVM has room for one such factory, and only WAR files need it.
         TomcatURLStreamHandlerFactory.disable();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopping = true));
         for (Application application : applications) {
+            if (stopping) {
+                return;
+            }
             // One at a time: the static state of libraries is not made for applications that start together.
             Thread.ofPlatform().name("main").start(() -> start(application)).join();
         }
@@ -45,7 +51,10 @@ public final class ApplicationHost {
         try {
             application.start();
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
-            fail("an application cannot start, so all end: %s; see %s".formatted(e, application.log()));
+            // A signal breaks off a start, too.
+            if (!stopping) {
+                fail("an application cannot start, so all end: %s; see %s".formatted(e, application.log()));
+            }
         }
     }
 

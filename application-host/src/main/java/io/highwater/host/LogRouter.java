@@ -25,7 +25,7 @@ final class LogRouter {
 
     private LogRouter() {}
 
-    /// Takes over SLF4J and `java.util.logging` for the whole JVM.
+    /// Takes over SLF4J, `java.util.logging` and uncaught exceptions for the whole JVM.
     static void install() {
         var shared = (LoggerContext) LoggerFactory.getILoggerFactory();
         shared.reset();
@@ -36,6 +36,8 @@ final class LogRouter {
         shared.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines);
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, e) -> shared.getLogger(Thread.class).error("thread {} has died", thread.getName(), e));
     }
 
     /// To this thread, and to those that descend from it.

@@ -51,6 +51,19 @@ class LogRouterTest {
     }
 
     @Test
+    void anUncaughtExceptionIsInTheLogOfItsApplication() throws InterruptedException {
+        Thread.ofPlatform()
+                .name("worker")
+                .start(() -> {
+                    LogRouter.assign(first);
+                    throw new IllegalStateException("out of order");
+                })
+                .join();
+
+        assertThat(firstOutput.toString(UTF_8)).contains("ERROR thread worker has died", "out of order");
+    }
+
+    @Test
     void theMetricsCountTheOwnLinesOnce() {
         var meters = new SimpleMeterRegistry();
         try (var metrics = first.metrics()) {
