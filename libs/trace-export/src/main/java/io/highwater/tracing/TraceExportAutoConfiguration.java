@@ -1,20 +1,28 @@
 package io.highwater.tracing;
 
+import io.micrometer.observation.ObservationPredicate;
+import io.micrometer.tracing.exporter.FinishedSpan;
 import io.micrometer.tracing.exporter.SpanExportingPredicate;
+import io.opentelemetry.api.trace.SpanId;
 import io.opentelemetry.exporter.zipkin.ZipkinSpanExporter;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.micrometer.tracing.autoconfigure.ConditionalOnEnabledTracingExport;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import zipkin2.reporter.urlconnection.URLConnectionSender;
 
 /// Sends spans to the Zipkin that `OTEL_EXPORTER_ZIPKIN_ENDPOINT` names. Spring Boot itself sends only OTLP, which
 /// Zipkin does not take.
 @AutoConfiguration
+@ConditionalOnEnabledTracingExport("zipkin")
+@Conditional(TraceExportAutoConfiguration.ZipkinIsChosen.class)
 public final class TraceExportAutoConfiguration {
     private static final String ENDPOINT = "otel.exporter.zipkin.endpoint";
     private static final int TIMEOUT_MS = 5_000;
@@ -22,16 +30,10 @@ public final class TraceExportAutoConfiguration {
     TraceExportAutoConfiguration() {}
 
     @Bean
-    @ConditionalOnProperty(ENDPOINT)
-    @ConditionalOnEnabledTracingExport("zipkin")
     @SuppressWarnings("deprecation") // in favour of OTLP
     SpanExporter zipkinSpanExporter(Environment environment) {
         String endpoint = environment.getRequiredProperty(ENDPOINT).strip();
-        // For OpenTelemetry an empty variable is not set.
-        String exporters = environment.getProperty("otel.traces.exporter", "");
-        if (endpoint.isEmpty() || !(exporters.isBlank() || exporters.contains("zipkin"))) {
-            return SpanExporter.composite();
-        }
+
         if (!endpoint.matches("https?://[^/\\s]+/\\S+")) {
             throw new InvalidConfigurationPropertyValueException(
                     ENDPOINT, endpoint, "it must be a URL such as http://localhost:9411/api/v2/spans");
@@ -44,17 +46,35 @@ public final class TraceExportAutoConfiguration {
         return ZipkinSpanExporter.builder().setSender(sender).build();
     }
 
-    /// Health checks, scrapes and the platform's own timers would bury the traces of orders. A failure is sent.
+    /// Health checks, scrapes, the platform's timers and lone cache reads would bury the orders. A failure is sent.
     @Bean
-    @ConditionalOnProperty(ENDPOINT)
     SpanExportingPredicate highwaterWithoutRoutine() {
-        return span -> span.getError() != null || !isRoutine(span.getTags());
+        return span -> span.getError() != null || !isRoutine(span);
     }
 
-    private static boolean isRoutine(Map<String, String> tags) {
+    /// Spring Security's spans would be left behind by every routine request, each as a trace without a root.
+    @Bean
+    ObservationPredicate highwaterWithoutSecurityFilters() {
+        return (name, _) -> !name.startsWith("spring.security.");
+    }
+
+    private static boolean isRoutine(FinishedSpan span) {
+        Map<String, String> tags = span.getTags();
         String uri = tags.getOrDefault("uri", "");
         return uri.startsWith("/actuator/health")
                 || uri.equals("/actuator/prometheus")
-                || tags.getOrDefault("code.namespace", "").startsWith("io.highwater.");
+                || tags.getOrDefault("code.namespace", "").startsWith("io.highwater.")
+                || ("redis".equals(tags.get("db.system")) && !SpanId.isValid(span.getParentId()));
+    }
+
+    /// For OpenTelemetry an empty variable is not set.
+    static final class ZipkinIsChosen implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            String exporters = environment.getProperty("otel.traces.exporter", "");
+            return !environment.getProperty(ENDPOINT, "").isBlank()
+                    && (exporters.isBlank() || exporters.contains("zipkin"));
+        }
     }
 }
