@@ -234,6 +234,24 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>zipkin</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>io.zipkin:zipkin-server:3.6.1:jar:slim</artifact>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- The platform has Connect until ConsoleIT secures it, and nothing is killed before. -->
@@ -241,6 +259,7 @@
           <systemPropertyVariables>
             <excluded.tags>${failsafe.excluded.tags}</excluded.tags>
             <runner.jar>${project.basedir}/../runner/target/runner.jar</runner.jar>
+            <zipkin.jar>${project.build.directory}/zipkin-server-slim.jar</zipkin.jar>
             <repository.root>${project.basedir}/..</repository.root>
             <platform.data>${platform.data}</platform.data>
             <platform.port.offset>${platform.port.offset}</platform.port.offset>

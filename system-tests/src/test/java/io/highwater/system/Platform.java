@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Platform implements AutoCloseable {
     /// Away from a platform that the developer may be running; those that run beside each other need
     /// their own.
-    private static final int PORT_OFFSET = Integer.getInteger("platform.port.offset", 3_000);
+    static final int PORT_OFFSET = Integer.getInteger("platform.port.offset", 3_000);
 
     private static final Duration START = Duration.ofMinutes(15);
     private static final String HEALTH_TIMEOUT_SECONDS = "480";
@@ -59,11 +59,17 @@ final class Platform implements AutoCloseable {
     private final Path data;
     private final int portOffset;
     private final Cluster cluster;
+    private final Map<String, String> environment;
 
     private Platform(Path data, int portOffset, Cluster cluster) {
+        this(data, portOffset, cluster, Map.of());
+    }
+
+    private Platform(Path data, int portOffset, Cluster cluster, Map<String, String> environment) {
         this.data = data;
         this.portOffset = portOffset;
         this.cluster = cluster;
+        this.environment = environment;
     }
 
     /// The one that all tests share, on the cluster that the build asked for. Started by the first use.
@@ -74,6 +80,11 @@ final class Platform implements AutoCloseable {
     /// One of a test's own, beside the one that all tests share.
     static Platform startOn(Cluster cluster, Path data, int portOffset) {
         return start(data, PORT_OFFSET + portOffset, cluster, false);
+    }
+
+    /// One of a test's own, on bundled brokers, which the test starts with [#up].
+    static Platform stopped(Path data, int portOffset, Map<String, String> environment) {
+        return new Platform(data, PORT_OFFSET + portOffset, new BundledBrokers(), environment);
     }
 
     /// An empty folder for what a test starts, beside that of the shared platform.
@@ -205,7 +216,8 @@ final class Platform implements AutoCloseable {
         return platform;
     }
 
-    private void up(String... options) {
+    /// Returns what the runner printed.
+    String up(String... options) {
         var arguments = new ArrayList<>(List.of("up", "--detach", "--health-timeout", HEALTH_TIMEOUT_SECONDS));
         arguments.addAll(List.of(options));
         Result up = run(START, arguments);
@@ -213,6 +225,7 @@ final class Platform implements AutoCloseable {
             close();
         }
         assertThat(up.exitCode()).as("up --detach: %s", up.output()).isZero();
+        return up.output();
     }
 
     private Result run(Duration limit, List<String> arguments) {
@@ -235,6 +248,7 @@ final class Platform implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().putAll(cluster.environment());
+            builder.environment().putAll(environment);
 
             builder.environment().merge("JAVA_TOOL_OPTIONS", LOCALE, (given, locale) -> given + " " + locale);
             Process handle = builder.start();

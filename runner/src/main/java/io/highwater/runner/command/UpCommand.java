@@ -33,14 +33,12 @@ final class UpCommand extends PlatformCommand {
 
     @Option(
             names = "--light",
-            hidden = true,
             description = "Runs the applications in one JVM, which starts sooner and needs less memory. The data is the"
                     + " same.")
     private boolean light;
 
     @Option(
             names = "--without",
-            hidden = true,
             paramLabel = "SERVICE",
             split = ",",
             description = "Leaves out a service, such as order-service, for you to run in an IDE. Repeatable.")

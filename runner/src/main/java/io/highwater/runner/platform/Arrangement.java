@@ -29,7 +29,6 @@ public record Arrangement(boolean light, Set<String> without) {
     /// The applications in [#HOST], in the order of their start; none unless [#light].
     public List<String> hosted() {
         // The console is first: the others wait for a database that only the console may be able to start.
-
         return Applications.NAMES.stream()
                 .filter(name -> light && !without.contains(name))
                 .sorted(Comparator.comparing(name -> !name.equals(Ports.CONSOLE)))

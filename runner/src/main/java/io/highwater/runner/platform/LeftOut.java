@@ -13,7 +13,6 @@ record LeftOut(RunDirectory directory, String name) {
     /// In a file that both a shell and an IDE read. It names the secrets, and holds none.
     void writeVariables(Map<String, String> environment) {
         List<String> lines = environment.entrySet().stream()
-                .filter(variable -> !variable.getValue().isEmpty())
                 .map(variable -> variable.getKey() + "=" + quoted(variable.getValue()))
                 .sorted()
                 .toList();

@@ -1,0 +1,130 @@
+package io.highwater.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.runner.platform.Arrangement;
+import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/// One data directory with `up --light`, a service that its user starts, a real Zipkin, and then without `--light`.
+@Tag("full")
+class LightPlatformIT {
+    private static final int PORT_OFFSET = 4_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final Path folder = Platform.emptyFolder("light");
+
+    @Test
+    void anOrderIsOneTraceAndOutlivesTheCommonJvm() throws IOException, InterruptedException {
+        try (var zipkin = new Zipkin(folder.resolve("zipkin.log"));
+                var platform = Platform.stopped(folder.resolve("platform"), PORT_OFFSET, zipkin.environment())) {
+            zipkin.awaitStart();
+            assertThat(platform.up(
+                            "--light", "--without", Ports.PAYMENT, "--secure", "--brokers=1", "--no-class-archives"))
+                    .contains("payment-service is left out");
+            assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
+                            .output())
+                    .contains("started without payment-service");
+
+            var shop = Shop.of(platform);
+
+            Process payments = startByHand(platform, Ports.PAYMENT, zipkin.environment());
+            String first;
+            JsonNode shipped;
+            try {
+                await().alias("the service that was left out has joined")
+                        .atMost(PATIENCE)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .ignoreExceptions()
+                        .until(() -> platform.ask(Ports.PAYMENT, "GET", "/actuator/health")
+                                        .statusCode()
+                                == 200);
+                first = shop.place("alice", "book", 1);
+                shipped = shop.awaitStatus(first, "SHIPPED");
+                String trace = shop.client().saga(first).path("traceId").asString();
+                await().atMost(PATIENCE)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(() -> assertOneTrace(trace, zipkin.spans()));
+            } finally {
+                payments.destroyForcibly().waitFor();
+            }
+
+            String second = shop.place("bob", "book", 1);
+            killInTheConsole(platform);
+            platform.runner(PATIENCE, "down");
+            assertThat(platform.log(Arrangement.HOST)).doesNotContain("cannot start");
+
+            // Only what an order needs, to start sooner.
+            platform.up(
+                    "--no-class-archives",
+                    "--without",
+                    String.join(",", Ports.CONSOLE, Ports.INSIGHTS, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER));
+            assertThat(platform.directory().processes()).contains(Ports.ORDER).doesNotContain(Arrangement.HOST);
+            assertThat(shop.client().order(first)).isEqualTo(shipped);
+            // Its saga may have given up meanwhile.
+            shop.awaitStatus(second, "SHIPPED|REJECTED");
+        }
+    }
+
+    private static void assertOneTrace(String trace, List<Zipkin.Span> all) {
+        var ids = all.stream().map(Zipkin.Span::id).collect(Collectors.toSet());
+        var spans = all.stream().filter(span -> span.trace().equals(trace)).toList();
+
+        assertThat(spans)
+                .filteredOn(span -> !ids.contains(span.parent()))
+                .extracting(Zipkin.Span::name)
+                .containsExactly("http post /orders");
+        assertThat(spans)
+                .extracting(Zipkin.Span::service)
+                .containsOnly(Ports.ORDER, Ports.RELAY, Ports.SAGA, Ports.INVENTORY, Ports.PAYMENT, Ports.NOTIFICATION);
+        assertThat(spans)
+                .filteredOn(span -> span.name().equals("notification.deliver"))
+                .as("three events on two channels")
+                .hasSizeGreaterThanOrEqualTo(6);
+        assertThat(all)
+                .filteredOn(span -> !span.failed())
+                .extracting(Zipkin.Span::name)
+                .as("routine")
+                .noneMatch(name -> name.matches(".*actuator.*|secur.*|task .*"));
+    }
+
+    private Process startByHand(Platform platform, String service, Map<String, String> environment) throws IOException {
+        var shell = new ProcessBuilder(
+                "sh",
+                "-c",
+                "set -a; . \"$0\"; exec \"$1\" -XX:TieredStopAtLevel=1 -jar \"$2\"",
+                platform.directory().folder("run").resolve(service + ".env").toString(),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Path.of(System.getProperty("repository.root"), service, "target", service + ".jar")
+                        .toString());
+        shell.environment().putAll(environment);
+        return shell.redirectErrorStream(true)
+                .redirectOutput(folder.resolve(service + ".log").toFile())
+                .start();
+    }
+
+    private static void killInTheConsole(Platform platform) throws IOException, InterruptedException {
+        ProcessHandle host = platform.directory().handle(Arrangement.HOST).orElseThrow();
+        String kill = "/break/%s/kill?pid=%s".formatted(Arrangement.HOST, host.pid());
+
+        assertThat(platform.ask(Ports.CONSOLE, "POST", kill + "&keepDown=true").statusCode())
+                .isEqualTo(409);
+        assertThat(platform.ask(Ports.CONSOLE, "POST", kill).statusCode()).isBetween(302, 303);
+
+        await().alias("the console answers from a new process")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .until(() -> !host.isAlive()
+                        && platform.ask(Ports.CONSOLE, "GET", "/break").body().contains("end together"));
+    }
+}
