@@ -91,6 +91,19 @@ ENV HIGHWATER_HEAP=128m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080 \
 EXPOSE 8080
 ENTRYPOINT ["start", "console"]
 
+# The trace viewer, as its makers publish it.
+FROM maven:3.9-eclipse-temurin-25 AS download-zipkin
+WORKDIR /zipkin
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    mvn --batch-mode --quiet dependency:3.11.0:copy -Dartifact=io.zipkin:zipkin-server:3.6.1:jar:slim -DoutputDirectory=.
+
+FROM runtime AS zipkin
+COPY infrastructure/java/service.options java.options
+COPY --from=download-zipkin /zipkin/*.jar zipkin.jar
+USER 10001
+EXPOSE 9411
+ENTRYPOINT ["java", "@java.options", "-Xmx256m", "-jar", "zipkin.jar", "--logging.level.io.micrometer=ERROR"]
+
 # Demo, load test and cluster check, for machines that have only Docker.
 FROM runtime AS runner
 COPY --from=build-services /layers/runner/ ./

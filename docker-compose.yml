@@ -1,6 +1,6 @@
 # The whole platform in containers:   docker compose up --build --wait
 #   with Apache Kafka as its broker:  docker compose --profile kafka up --build --wait
-#   with Prometheus and Grafana:      docker compose --profile observability up --build --wait
+#   with Prometheus, Grafana, Zipkin: docker compose --profile observability up --build --wait
 #   with both:                        docker compose --profile kafka-observability up --build --wait
 #   with TLS, logins and ACLs:        docker compose --profile secure up --build --wait
 #   with Kafka Connect:               docker compose --profile connect up --build --wait
@@ -58,6 +58,7 @@ x-after-infrastructure: &after-infrastructure
   broker-3: {condition: service_healthy, required: false}
   kafka: {condition: service_healthy, required: false}
   users: {condition: service_completed_successfully, required: false}
+  zipkin: {condition: service_healthy, required: false}
 
 x-service: &service
   <<: *confined
@@ -93,6 +94,26 @@ x-environment: &environment
   # `full` adds traces and fields to each line; `ecs` as the structured format writes JSON. See docs/log.md.
   HIGHWATER_LOG_FORMAT: ${HIGHWATER_LOG_FORMAT:-short}
   LOGGING_STRUCTURED_FORMAT_CONSOLE:
+  # A collector of your own for the spans, passed on from the environment.
+  OTEL_EXPORTER_OTLP_ENDPOINT:
+  OTEL_EXPORTER_OTLP_HEADERS:
+  OTEL_EXPORTER_OTLP_PROTOCOL:
+  OTEL_EXPORTER_OTLP_COMPRESSION:
+  OTEL_EXPORTER_OTLP_TIMEOUT:
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:
+  OTEL_EXPORTER_OTLP_TRACES_HEADERS:
+  OTEL_EXPORTER_OTLP_TRACES_PROTOCOL:
+  OTEL_EXPORTER_OTLP_TRACES_COMPRESSION:
+  OTEL_EXPORTER_OTLP_TRACES_TIMEOUT:
+  OTEL_EXPORTER_ZIPKIN_ENDPOINT:
+  OTEL_RESOURCE_ATTRIBUTES:
+  OTEL_TRACES_EXPORTER:
+  OTEL_TRACES_SAMPLER:
+  OTEL_TRACES_SAMPLER_ARG:
+  OTEL_BSP_SCHEDULE_DELAY:
+  OTEL_SDK_DISABLED:
+  # The entry point uses it if it runs, because a profile cannot set variables.
+  HIGHWATER_ZIPKIN_HOST: zipkin.highwater.internal
   HIGHWATER_POSTGRES_HOST: postgres
   HIGHWATER_POSTGRES_PORT: "5432"
   HIGHWATER_REDIS_HOST: redis
@@ -242,6 +263,8 @@ services:
       HIGHWATER_CONSOLE_NOTIFICATION_DEAD_LETTER_WORKER: http://notification-dead-letter-worker:8080
       HIGHWATER_CONSOLE_OUTBOX_RELAY: http://outbox-relay:8080
       HIGHWATER_CONSOLE_ORDER_INSIGHTS: http://order-insights:8080
+      HIGHWATER_CONSOLE_TRACE_URL:
+      HIGHWATER_ZIPKIN_PAGE: http://localhost:${HIGHWATER_PORT_ZIPKIN}/zipkin/traces/
       HIGHWATER_CONSOLE_GREETING: |
         all healthy; the console is at http://localhost:${HIGHWATER_PORT_CONSOLE}; to place an order:
         curl localhost:${HIGHWATER_PORT_ORDER_SERVICE}/orders -H 'Content-Type: application/json' -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'
@@ -382,6 +405,21 @@ services:
       <<: *patience
       test: [CMD, wget, --quiet, --spider, http://localhost:3000/api/health]
     mem_limit: 384m
+
+  # Keeps the latest spans in memory.
+  zipkin:
+    <<: *confined
+    profiles: [observability, kafka-observability]
+    image: highwater/zipkin
+    build: {context: ., target: zipkin}
+    # A plain `zipkin` might also be found in the network around the machine.
+    networks: {default: {aliases: [zipkin.highwater.internal]}}
+    environment: {MEM_MAX_SPANS: "50000"}
+    ports: ["127.0.0.1:${HIGHWATER_PORT_ZIPKIN}:9411"]
+    healthcheck:
+      <<: *patience
+      test: [CMD, is-healthy, "9411", /health]
+    mem_limit: 512m
 
   # Generates keys and passwords, and ends.
   secrets:

@@ -25,6 +25,8 @@ class ComposeFileTest {
             "HIGHWATER_HEAP",
             "HIGHWATER_DATA",
             "HIGHWATER_PUBLISHED_ADDRESS",
+            "HIGHWATER_ZIPKIN_HOST",
+            "HIGHWATER_ZIPKIN_PAGE",
             "HIGHWATER_CONSOLE_GREETING");
 
     @TempDir
@@ -58,7 +60,8 @@ class ComposeFileTest {
                 var told = new TreeSet<>(environment(process.name()).keySet());
                 told.removeAll(ONLY_IN_CONTAINERS);
                 // A process has them from the runner's environment.
-                told.removeIf(name -> name.matches("(HIGHWATER_KAFKA|HIGHWATER_REST|SPRING_SECURITY|LOGGING)_.*"));
+                told.removeIf(name -> name.matches(
+                        "(HIGHWATER_KAFKA|HIGHWATER_REST|SPRING_SECURITY|LOGGING|OTEL|HIGHWATER_CONSOLE_TRACE)_.*"));
 
                 assertThat(process.environment().keySet()).as(process.name()).containsAll(withoutModes(told));
             }
