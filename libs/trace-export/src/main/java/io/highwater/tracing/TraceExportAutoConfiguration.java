@@ -43,7 +43,9 @@ public final class TraceExportAutoConfiguration {
                 .connectTimeout(TIMEOUT_MS)
                 .readTimeout(TIMEOUT_MS)
                 .build();
-        return ZipkinSpanExporter.builder().setSender(sender).build();
+        return ZipkinSpanExporter.builder()
+                .setSender(new DroppingSender(sender))
+                .build();
     }
 
     /// Health checks, scrapes, the platform's timers and lone cache reads would bury the orders. A failure is sent.
