@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +33,11 @@ class LightPlatformIT {
             assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
                             .output())
                     .contains("started without payment-service");
+            assertThat(platform.runner(PATIENCE, "chaos").output()).contains("payment-service was left out");
 
             var shop = Shop.of(platform);
 
-            Process payments = startByHand(platform, Ports.PAYMENT, zipkin.environment());
+            Process payments = startByHand(platform, Ports.PAYMENT);
             String first;
             JsonNode shipped;
             try {
@@ -97,7 +97,7 @@ class LightPlatformIT {
                 .noneMatch(name -> name.matches(".*actuator.*|secur.*|task .*"));
     }
 
-    private Process startByHand(Platform platform, String service, Map<String, String> environment) throws IOException {
+    private Process startByHand(Platform platform, String service) throws IOException {
         var shell = new ProcessBuilder(
                 "sh",
                 "-c",
@@ -106,7 +106,7 @@ class LightPlatformIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 Path.of(System.getProperty("repository.root"), service, "target", service + ".jar")
                         .toString());
-        shell.environment().putAll(environment);
+
         return shell.redirectErrorStream(true)
                 .redirectOutput(folder.resolve(service + ".log").toFile())
                 .start();

@@ -42,6 +42,7 @@ public final class Chaos {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));
         }
+        directory.arrangement().requireJoined(directory.ports());
         out.printf(
                 "%s orders a second; '--seconds %s --seed %s' does the same to the same processes again: %s%n",
                 perSecond, duration.toSeconds(), seed, String.join(", ", processes));

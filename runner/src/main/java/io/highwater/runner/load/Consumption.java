@@ -4,6 +4,7 @@ import io.highwater.runner.platform.Memory;
 import io.highwater.runner.platform.RunDirectory;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,8 +20,8 @@ record Consumption(Map<String, Share> byProcess) {
     /// @param memoryMb 0 where the system does not tell
     /// @param counters empty when it did not answer
     record Share(Duration cpu, long memoryMb, ContextSwitches switches, Optional<Counters> counters) {
-        /// An application inside a process has only counters of its own.
-        static Share hosted(Optional<Counters> counters) {
+        /// An application that shares its process, or that the user has started, has only counters.
+        static Share counted(Optional<Counters> counters) {
             return new Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, counters);
         }
 
@@ -42,8 +43,10 @@ record Consumption(Map<String, Share> byProcess) {
                             .ifPresent(handle -> byProcess.put(
                                     process, share(handle, Counters.of(process, directory.ports(), http))));
                 }
-                for (var application : directory.arrangement().hosted()) {
-                    byProcess.put(application, Share.hosted(Counters.of(application, directory.ports(), http)));
+                var others = new ArrayList<>(directory.arrangement().hosted());
+                others.addAll(directory.arrangement().without());
+                for (var application : others) {
+                    byProcess.put(application, Share.counted(Counters.of(application, directory.ports(), http)));
                 }
             });
         }

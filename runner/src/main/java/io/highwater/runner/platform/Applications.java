@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// How the platform's applications run: each in a JVM of its own, or all in one.
 final class Applications {
@@ -25,7 +26,7 @@ final class Applications {
             Ports.DEAD_LETTER_WORKER,
             Ports.CONSOLE);
 
-    private static final String HEALTH = "/actuator/health";
+    static final String HEALTH = "/actuator/health";
     private static final String PORT = "SERVER_PORT";
     private static final String RUN_DIRECTORY = "HIGHWATER_CONSOLE_RUN_DIRECTORY";
     private static final String RELAY_MEMORY = "HIGHWATER_RELAY_ENGINE_MEMORY";
@@ -40,6 +41,18 @@ final class Applications {
             Ports.DEAD_LETTER_WORKER, HEALTH,
             Ports.RELAY, "/actuator/relay",
             Ports.INSIGHTS, "/insights");
+
+    private static final Map<String, String> DATABASES = Map.of(
+            Ports.ORDER,
+            "orders",
+            Ports.SAGA,
+            "sagas",
+            Ports.INVENTORY,
+            "inventory",
+            Ports.PAYMENT,
+            "payments",
+            Ports.NOTIFICATION,
+            "notifications");
 
     private final Installation installation;
     private final Ports ports;
@@ -60,6 +73,11 @@ final class Applications {
     /// The name of an application's module and jar.
     static String programOf(String name) {
         return name.equals(Ports.DEAD_LETTER_WORKER) ? Ports.NOTIFICATION : name;
+    }
+
+    /// The database whose outbox an application creates.
+    static Optional<String> databaseOf(String name) {
+        return Optional.ofNullable(DATABASES.get(name));
     }
 
     List<ProcessSpec> processes(Arrangement arrangement) {

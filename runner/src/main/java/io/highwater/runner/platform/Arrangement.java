@@ -40,6 +40,21 @@ public record Arrangement(boolean light, Set<String> without) {
         return hosted().contains(name) ? HOST : name;
     }
 
+    /// For a command that needs every service. Asks each that is left out, for a few seconds at most.
+    ///
+    /// @throws PlatformException if one is not healthy
+    public void requireJoined(Ports ports) {
+        for (String name : without) {
+            String complaint = name.equals(Ports.CONSOLE)
+                    ? ""
+                    : Health.http(ports.of(name), Applications.HEALTH).complaint();
+            if (!complaint.isEmpty()) {
+                throw new PlatformException(
+                        "%s was left out by --without, and %s; start it first".formatted(name, complaint));
+            }
+        }
+    }
+
     /// For a command that ends [#HOST].
     public String hostNote() {
         return "'%s' is one process with %s; they end together".formatted(HOST, String.join(", ", hosted()));

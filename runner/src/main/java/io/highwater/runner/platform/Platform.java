@@ -260,7 +260,8 @@ public final class Platform {
         plan.writeSecrets();
         plan.all(arrangement).stream()
                 .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
-                .forEach(process -> new LeftOut(directory, process.name()).writeVariables(process.environment()));
+                .forEach(process ->
+                        new LeftOut(directory, process.name()).writeVariables(process.environment(), System.getenv()));
         if (!startup.startInfrastructure(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE))) {
             return false;
         }
@@ -278,9 +279,7 @@ public final class Platform {
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        if (!arrangement.without().isEmpty()) {
-            startup.acceptMissingTables();
-        }
+        startup.acceptMissingTables(arrangement.without());
         return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE));
     }
 

@@ -27,7 +27,10 @@ final class Startup {
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
     /// What the relay logs of a service that has never run. With tokens, its health has no details.
-    private static final String MISSING_TABLE = "does not exist in database";
+    private static final String MISSING_TABLE = "does not exist in database %s;";
+
+    /// More than the relay logs while it starts.
+    private static final int LINES_OF_A_START = 200;
 
     /// One more than cores, because each process also waits for the database and the brokers.
     private static final int SERVICES_AT_ONCE = Runtime.getRuntime().availableProcessors() + 1;
@@ -40,7 +43,7 @@ final class Startup {
     private final StartReport report;
     private final CountDownLatch stopRequested;
     private final Duration patience;
-    private boolean acceptsMissingTables;
+    private List<String> acceptedComplaints = List.of();
 
     /// @param patience how long the start may stand still before that is reported
     Startup(
@@ -69,8 +72,11 @@ final class Startup {
     }
 
     /// For a platform without some of its services: the relay may wait for their tables.
-    void acceptMissingTables() {
-        acceptsMissingTables = true;
+    void acceptMissingTables(Set<String> leftOut) {
+        acceptedComplaints = leftOut.stream()
+                .flatMap(name -> Applications.databaseOf(name).stream())
+                .map(MISSING_TABLE::formatted)
+                .toList();
     }
 
     void say(String line) {
@@ -103,7 +109,7 @@ final class Startup {
             if (measuring.isDue()) {
                 eachStarting(progress, processes, process -> measure(process, progress));
             }
-            if (acceptsMissingTables) {
+            if (!acceptedComplaints.isEmpty()) {
                 acceptWaitingRelay(processes);
             }
             eachStarting(progress, processes, process -> checkHealth(process, progress));
@@ -151,13 +157,14 @@ final class Startup {
     private void acceptWaitingRelay(List<SupervisedProcess> processes) {
         var rest = processes.stream()
                 .flatMap(process -> starting(process).stream())
+                .map(ProcessSpec::name)
                 .toList();
-        if (rest.size() == 1
-                && Logs.lastLines(directory.log(rest.getFirst().name()), LINES_OF_A_SICK_PROCESS)
-                        .contains(MISSING_TABLE)) {
-            started.add(rest.getFirst().name());
-            say("%s runs, and waits for the first start of what is left out"
-                    .formatted(rest.getFirst().name()));
+        if (rest.equals(List.of(Ports.RELAY))) {
+            String log = Logs.lastLines(directory.log(Ports.RELAY), LINES_OF_A_START);
+            if (acceptedComplaints.stream().anyMatch(log::contains)) {
+                started.add(Ports.RELAY);
+                say(Ports.RELAY + " runs, and waits for the first start of what is left out");
+            }
         }
     }
 

@@ -45,12 +45,29 @@ class ArrangementTest {
     @Test
     void aShellReadsTheVariablesAsTheyAre() throws IOException {
         String folder = "/Ann's $HOME/a b";
-        new LeftOut(new RunDirectory(data), Ports.RELAY).writeVariables(Map.of("FOLDER", folder));
+        new LeftOut(new RunDirectory(data), Ports.RELAY).writeVariables(Map.of("FOLDER", folder), Map.of());
 
         var shell = new ProcessBuilder("sh", "-c", ". run/outbox-relay.env; printf %s \"$FOLDER\"")
                 .directory(data.toFile())
                 .start();
 
         assertThat(shell.getInputStream()).hasContent(folder);
+    }
+
+    @Test
+    void theVariablesSayWhereTracesGoAndHoldNoSecret() {
+        new LeftOut(new RunDirectory(data), Ports.ORDER)
+                .writeVariables(
+                        Map.of("HIGHWATER_KAFKA_USERNAME", ""),
+                        Map.of(
+                                "OTEL_EXPORTER_OTLP_ENDPOINT",
+                                "http://localhost:4318",
+                                "OTEL_EXPORTER_OTLP_HEADERS",
+                                "key=secret",
+                                "HIGHWATER_KAFKA_PASSWORD",
+                                "secret"));
+
+        assertThat(data.resolve("run/order-service.env"))
+                .hasContent("OTEL_EXPORTER_OTLP_ENDPOINT=http://localhost:4318");
     }
 }
