@@ -102,7 +102,7 @@ COPY infrastructure/java/service.options java.options
 COPY --from=download-zipkin /zipkin/*.jar zipkin.jar
 USER 10001
 EXPOSE 9411
-ENTRYPOINT ["java", "@java.options", "-Xmx256m", "-jar", "zipkin.jar", "--logging.level.io.micrometer=ERROR"]
+ENTRYPOINT ["java", "@java.options", "-Xmx256m", "-Dorg.slf4j.simpleLogger.log.io.micrometer=error", "-jar", "zipkin.jar"]
 
 # Demo, load test and cluster check, for machines that have only Docker.
 FROM runtime AS runner

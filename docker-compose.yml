@@ -94,15 +94,13 @@ x-environment: &environment
   # `full` adds traces and fields to each line; `ecs` as the structured format writes JSON. See docs/log.md.
   HIGHWATER_LOG_FORMAT: ${HIGHWATER_LOG_FORMAT:-short}
   LOGGING_STRUCTURED_FORMAT_CONSOLE:
-  # A collector of your own for the spans, passed on from the environment.
+  # A collector of your own for the spans, passed on from the environment. The protocol is always HTTP.
   OTEL_EXPORTER_OTLP_ENDPOINT:
   OTEL_EXPORTER_OTLP_HEADERS:
-  OTEL_EXPORTER_OTLP_PROTOCOL:
   OTEL_EXPORTER_OTLP_COMPRESSION:
   OTEL_EXPORTER_OTLP_TIMEOUT:
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:
   OTEL_EXPORTER_OTLP_TRACES_HEADERS:
-  OTEL_EXPORTER_OTLP_TRACES_PROTOCOL:
   OTEL_EXPORTER_OTLP_TRACES_COMPRESSION:
   OTEL_EXPORTER_OTLP_TRACES_TIMEOUT:
   OTEL_EXPORTER_ZIPKIN_ENDPOINT:
