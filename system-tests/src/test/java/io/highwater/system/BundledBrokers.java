@@ -11,6 +11,7 @@ record BundledBrokers() implements Cluster {
 
     @Override
     public Map<String, String> environment() {
-        return Map.of();
+        // Also where the other tests run on a given cluster.
+        return Map.of("HIGHWATER_BOOTSTRAP_SERVERS", "");
     }
 }
