@@ -33,7 +33,9 @@ class LightPlatformIT {
             assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
                             .output())
                     .contains("started without payment-service");
-            assertThat(platform.runner(PATIENCE, "chaos").output()).contains("payment-service was left out");
+            for (String command : List.of("demo", "load", "chaos")) {
+                assertThat(platform.runner(PATIENCE, command).output()).contains("payment-service was left out");
+            }
 
             var shop = Shop.of(platform);
 

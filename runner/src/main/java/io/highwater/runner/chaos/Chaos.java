@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Orders at a steady rate, and everything that can go wrong with a process, for a while; then the proof that all five
@@ -42,7 +43,7 @@ public final class Chaos {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));
         }
-        directory.arrangement().requireJoined(directory.ports());
+        directory.arrangement().requireJoined(directory.ports(), Set.of(Ports.CONSOLE));
         out.printf(
                 "%s orders a second; '--seconds %s --seed %s' does the same to the same processes again: %s%n",
                 perSecond, duration.toSeconds(), seed, String.join(", ", processes));

@@ -14,6 +14,7 @@ final class DemoCommand extends PlatformCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        url.requireJoined(highwater());
         return new Demo(url.addresses(highwater()), System.out).run();
     }
 }

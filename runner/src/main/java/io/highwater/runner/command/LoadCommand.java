@@ -37,6 +37,7 @@ final class LoadCommand extends PlatformCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        url.requireJoined(highwater());
         return new Load(
                         url.addresses(highwater()),
                         url.isGiven(highwater())

@@ -1,7 +1,9 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.platform.Ports;
 import io.highwater.runner.secure.Tokens;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /// Of commands that use the platform's REST endpoints only.
@@ -24,6 +26,14 @@ final class ServicesUrl {
                 || url(highwater).matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
         return (isGiven(highwater) ? Addresses.at(url(highwater)) : Addresses.local(highwater.ports()))
                 .with(isOwn ? new Tokens(highwater.directory().secrets()).ofRunner() : Tokens.given());
+    }
+
+    /// Names a service that orders need and that was left out of the running platform, before any order waits for it.
+    void requireJoined(Highwater highwater) {
+        var directory = highwater.directory();
+        if (!isGiven(highwater) && directory.runner().isPresent()) {
+            directory.arrangement().requireJoined(directory.ports(), Set.of(Ports.CONSOLE, Ports.INSIGHTS));
+        }
     }
 
     private String url(Highwater highwater) {

@@ -40,12 +40,13 @@ public record Arrangement(boolean light, Set<String> without) {
         return hosted().contains(name) ? HOST : name;
     }
 
-    /// For a command that needs every service. Asks each that is left out, for a few seconds at most.
+    /// For a command that would wait in vain for a service. Asks each that is left out, for a few seconds at most.
     ///
+    /// @param unneeded those that the command can do without
     /// @throws PlatformException if one is not healthy
-    public void requireJoined(Ports ports) {
+    public void requireJoined(Ports ports, Set<String> unneeded) {
         for (String name : without) {
-            String complaint = name.equals(Ports.CONSOLE)
+            String complaint = unneeded.contains(name)
                     ? ""
                     : Health.http(ports.of(name), Applications.HEALTH).complaint();
             if (!complaint.isEmpty()) {
