@@ -26,7 +26,7 @@ class ArchitectureTest {
 
     /// Below all packages, but programs know them by their names in `platform`.
     private static final DescribedPredicate<JavaClass> BASE = nameMatching(
-                    ".*[.]platform[.](PlatformException|Ports|SharedSettings)")
+                    ".*[.]platform[.](Instance|PlatformException|Ports|SharedSettings)")
             .forSubtype();
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.highwater.relay.operations;
 
+import io.highwater.relay.source.Link;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import java.util.LinkedHashMap;
@@ -8,8 +9,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// Says how often the rows of each source come into the log, beside its state. UP while the rows of every source flow;
-/// a source that is paused, waits or backs off makes it DOWN and says so.
+/// Says how often the rows of each source come into the log, beside its state. UP while the rows of every source flow,
+/// here or through another relay; a source that is paused, waits or backs off makes it DOWN and says so.
 @Component
 public class RelayHealthIndicator implements HealthIndicator {
     private final Relays relays;
@@ -24,7 +25,7 @@ public class RelayHealthIndicator implements HealthIndicator {
         var flowing = true;
         for (var entry : relays.statuses().entrySet()) {
             var status = entry.getValue();
-            flowing &= status.isStreaming();
+            flowing &= status.isStreaming() || status.link() == Link.STANDBY;
             details.put(entry.getKey(), describe(status));
         }
         return (flowing ? Health.up() : Health.down()).withDetails(details).build();

@@ -32,6 +32,7 @@ import picocli.CommandLine.UseDefaultConverter;
             LoadCommand.class,
             ChaosCommand.class,
             KillCommand.class,
+            ScaleCommand.class,
             BrokerCommand.class,
             RedriveCommand.class,
             RebuildCommand.class,
@@ -113,6 +114,11 @@ final class Highwater implements Callable<Integer> {
         return directory().isNew()
                 ? givenPorts(Ports.USUAL_BROKERS)
                 : directory().ports();
+    }
+
+    /// Those of `--port`.
+    Map<String, Integer> namedPorts() {
+        return ports;
     }
 
     int portOffset() {

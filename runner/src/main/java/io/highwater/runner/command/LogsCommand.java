@@ -22,7 +22,10 @@ final class LogsCommand extends PlatformCommand {
             description = "Shows every line of every process, with whole ids, traces and fields.")
     private boolean verbose;
 
-    @Parameters(paramLabel = "PROCESS", arity = "0..*", description = "Only these processes.")
+    @Parameters(
+            paramLabel = "PROCESS",
+            arity = "0..*",
+            description = "Only these processes; of a service, all instances.")
     private List<String> processes = new ArrayList<>();
 
     @Override

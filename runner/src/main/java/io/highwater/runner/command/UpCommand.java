@@ -5,11 +5,14 @@ import io.highwater.runner.platform.Platform;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.UseDefaultConverter;
 
 @Command(
         name = "up",
@@ -43,6 +46,14 @@ final class UpCommand extends PlatformCommand {
             split = ",",
             description = "Leaves out a service, such as order-service, for you to run in an IDE. Repeatable.")
     private Set<String> without = new HashSet<>();
+
+    @Option(
+            names = "--scale",
+            paramLabel = "SERVICE=N",
+            split = ",",
+            converter = {UseDefaultConverter.class, WholeNumber.Instances.class},
+            description = "Starts so many instances of a service, such as payment-service=2. Repeatable.")
+    private Map<String, Integer> scale = new HashMap<>();
 
     @Option(
             names = "--secure",
@@ -80,7 +91,7 @@ final class UpCommand extends PlatformCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        var arrangement = new Arrangement(light, without);
+        var arrangement = new Arrangement(light, without, scale);
         RunDirectory directory = highwater().directory();
         Ports ports = highwater()
                 .givenPorts(brokers(directory))

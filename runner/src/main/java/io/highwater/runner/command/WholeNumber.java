@@ -1,5 +1,6 @@
 package io.highwater.runner.command;
 
+import io.highwater.runner.platform.Instance;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -41,6 +42,12 @@ abstract class WholeNumber implements ITypeConverter<Integer> {
     static final class Brokers extends WholeNumber {
         Brokers() {
             super(1, 9);
+        }
+    }
+
+    static final class Instances extends WholeNumber {
+        Instances() {
+            super(0, Instance.MOST);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.highwater.runner.load;
 
+import io.highwater.runner.platform.Instance;
 import io.highwater.runner.platform.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +31,8 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
 
     /// Empty when the process does not answer; [#NONE] for one that counts nothing of this.
     static Optional<Counters> of(String process, Ports ports, HttpClient http) {
-        if (WITH_DATABASE.contains(process) || process.equals(Ports.RELAY)) {
+        String service = Instance.named(process).service();
+        if (WITH_DATABASE.contains(service) || service.equals(Ports.RELAY)) {
             return read(http, ports.of(process), "/actuator/prometheus");
         }
         return ports.brokers().contains(process)

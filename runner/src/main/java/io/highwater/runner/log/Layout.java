@@ -16,6 +16,7 @@ public record Layout(boolean coloured, ZoneId zone) {
     public static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
+    private static final Pattern NUMBERED = Pattern.compile("(.+)-(\\d+)");
     private static final int SHORT_ID = 6;
 
     // Parameters of the escape sequence that sets a colour.
@@ -84,7 +85,13 @@ public record Layout(boolean coloured, ZoneId zone) {
         };
     }
 
+    /// A further instance adds only its number, for which the longest labels have room: `saga2`.
     private static Label label(Line line) {
+        var instance = NUMBERED.matcher(line.process());
+        Label first = instance.matches() ? LABELS.get(instance.group(1)) : null;
+        if (first != null) {
+            return new Label(first.name + instance.group(2), first.colour);
+        }
         return LABELS.getOrDefault(line.process(), new Label(line.process(), BOLD));
     }
 

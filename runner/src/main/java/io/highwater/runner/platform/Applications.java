@@ -88,9 +88,10 @@ final class Applications {
         for (String name : NAMES) {
             if (arrangement.without().contains(name)) {
                 processes.add(leftOut(alone(name)));
-            } else if (!arrangement.light()) {
+            } else if (!arrangement.light() && !arrangement.instancesOf(name).isEmpty()) {
                 processes.add(alone(name));
             }
+            arrangement.instancesOf(name).stream().skip(1).map(this::alone).forEach(processes::add);
         }
         return processes;
     }
@@ -98,7 +99,7 @@ final class Applications {
     /// Never in the common JVM: it is no Spring application, and runs any connector.
     ProcessSpec connectWorker() {
         int port = ports.of(Ports.CONNECT);
-        Map<String, String> environment = environment(port);
+        Map<String, String> environment = environment(Instance.named(Ports.CONNECT));
         // Its REST API runs any connector, so other machines never reach it.
         environment.put("SERVER_ADDRESS", "127.0.0.1");
         environment.put(
@@ -121,20 +122,27 @@ final class Applications {
     }
 
     private ProcessSpec alone(String name) {
-        int port = ports.of(name);
+        return alone(Instance.named(name));
+    }
+
+    private ProcessSpec alone(Instance instance) {
+        String name = instance.service();
+        int port = ports.of(instance.name());
+        // Only one may write the list of classes for the archive.
+        var classes = instance.isFirst() ? launcher : new Launcher(installation.withClassArchives(false));
         boolean isConsole = name.equals(Ports.CONSOLE);
         return new ProcessSpec(
-                name,
+                instance.name(),
                 Kind.SERVICE,
                 () -> {
                     // The console has little work, and huge pages and C2 take memory.
                     var command = isConsole ? java.plain(name, name) : java.tuned("service", name);
                     command.add(temporaryFolder());
-                    command.addAll(launcher.arguments(programOf(name)));
+                    command.addAll(classes.arguments(programOf(name)));
                     command.addAll(arguments(name));
                     return command;
                 },
-                isConsole ? consoleEnvironment(port) : environment(port),
+                isConsole ? consoleEnvironment(instance) : environment(instance),
                 Health.http(port, HEALTH),
                 "http://localhost:" + port + PAGES.getOrDefault(name, ""));
     }
@@ -206,8 +214,8 @@ final class Applications {
         return arguments;
     }
 
-    private Map<String, String> consoleEnvironment(int port) {
-        Map<String, String> environment = environment(port);
+    private Map<String, String> consoleEnvironment(Instance console) {
+        Map<String, String> environment = environment(console);
         for (String service : PAGES.keySet()) {
             String setting = service.replace('-', '_').toUpperCase(Locale.ROOT);
             environment.put(
@@ -218,10 +226,10 @@ final class Applications {
         return environment;
     }
 
-    private Map<String, String> environment(int port) {
+    private Map<String, String> environment(Instance instance) {
         var environment = new LinkedHashMap<String, String>();
         environment.put("SERVER_ADDRESS", settings.listenAddress());
-        environment.put(PORT, String.valueOf(port));
+        environment.put(PORT, String.valueOf(ports.of(instance.name())));
         environment.put("HIGHWATER_BOOTSTRAP_SERVERS", ports.effectiveBootstrapServers());
         if (ports.isBrokerBundled()) {
             // How to log in to another cluster, from the runner's environment, is not for the bundled one.
@@ -237,10 +245,18 @@ final class Applications {
         environment.put("HIGHWATER_REDIS_PORT", String.valueOf(ports.of(Ports.REDIS)));
         environment.put(
                 "HIGHWATER_RELAY_DATA_DIRECTORY",
-                installation.directory().folder("relay").toString());
+                installation
+                        .directory()
+                        .root()
+                        .resolve(instance.numbered("relay"))
+                        .toString());
         environment.put(
                 "HIGHWATER_INSIGHTS_STATE_DIRECTORY",
-                installation.directory().root().resolve("insights").toString());
+                installation
+                        .directory()
+                        .root()
+                        .resolve(instance.numbered("insights"))
+                        .toString());
         return environment;
     }
 }

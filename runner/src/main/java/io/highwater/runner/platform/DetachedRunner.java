@@ -59,6 +59,7 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
             command.add("--light");
         }
         arrangement.without().forEach(name -> command.addAll(List.of("--without", name)));
+        arrangement.scale().forEach((name, count) -> command.addAll(List.of("--scale", name + "=" + count)));
         if (!installation.classArchives()) {
             command.add("--no-class-archives");
         }

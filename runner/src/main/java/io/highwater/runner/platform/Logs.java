@@ -105,7 +105,10 @@ public final class Logs {
     private void printLine(String stored, List<String> processes, String text) {
         int bar = stored.indexOf(" | ");
         String process = bar < 0 ? "" : stored.substring(0, bar).strip();
-        if (!(processes.isEmpty() || processes.contains(process)) || !stored.contains(text)) {
+        boolean isWanted = processes.isEmpty()
+                || processes.contains(process)
+                || processes.contains(Instance.named(process).service());
+        if (!isWanted || !stored.contains(text)) {
             return;
         }
         Line line = parsers.computeIfAbsent(process, _ -> new LineParser(process, clock))

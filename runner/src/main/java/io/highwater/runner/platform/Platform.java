@@ -9,6 +9,7 @@ import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -131,15 +132,9 @@ public final class Platform {
     }
 
     private int run(Duration healthTimeout, boolean verbose) {
-        var processes = new Processes(installation, ports)
-                .all(arrangement).stream()
-                        .filter(process -> process.kind() != ProcessSpec.Kind.EXTERNAL
-                                && process.kind() != ProcessSpec.Kind.LEFT_OUT)
-                        .toList();
+        var processes = new Processes(installation, ports).supervised(arrangement);
         try (var narrator = new Narrator(directory, verbose)) {
-            var supervised = processes.stream()
-                    .map(process -> new SupervisedProcess(process, directory, narrator))
-                    .collect(Collectors.toCollection(ArrayList::new));
+            var supervisor = new Supervisor(processes, directory, narrator);
             Runtime.getRuntime().addShutdownHook(new Thread(this::requestStopAndWait));
             narrator.start();
             var archiver = Thread.ofPlatform()
@@ -151,7 +146,7 @@ public final class Platform {
                 var report = new StartReport(directory);
                 report.clear();
                 var startup = new Startup(directory, narrator, report, stopRequested, healthTimeout);
-                if (!startAll(supervised, startup)) {
+                if (!startAll(supervisor, startup)) {
                     return 0;
                 }
                 narrator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
@@ -160,9 +155,7 @@ public final class Platform {
                 narrator.allStarted();
                 report.end(StartReport.Outcome.HEALTHY);
                 archiver.start();
-                while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
-                    startAddedBrokers(supervised, narrator);
-                }
+                followChanges(supervisor);
                 return 0;
             } catch (PlatformException e) {
                 narrator.warn(String.valueOf(e.getMessage()));
@@ -172,8 +165,8 @@ public final class Platform {
                 return 1;
             } finally {
                 archiver.interrupt();
-                stopAll(supervised, narrator);
-                awaitEnd(archiver);
+                supervisor.stopAll();
+                Supervisor.awaitEnd(archiver);
                 directory.removeRunner();
             }
         }
@@ -217,7 +210,7 @@ public final class Platform {
     }
 
     private String outcome() {
-        return arrangement.without().isEmpty() ? "all healthy" : "started";
+        return arrangement.absent().isEmpty() ? "all healthy" : "started";
     }
 
     private String whatToTry() {
@@ -238,31 +231,29 @@ public final class Platform {
                                 needsToken ? " -H \"Authorization: Bearer $TOKEN\"" : "");
     }
 
-    private void startAddedBrokers(List<SupervisedProcess> supervised, Narrator narrator) {
-        Ports now = directory.ports();
-        if (!now.isBrokerBundled()) {
-            return;
-        }
-        var running = supervised.stream().map(SupervisedProcess::name).toList();
-        for (ProcessSpec broker : new Processes(installation, now).brokers()) {
-            if (!running.contains(broker.name())) {
-                narrator.say("starting " + broker.name());
-                var added = new SupervisedProcess(broker, directory, narrator);
-                supervised.add(added);
-                added.start();
+    /// Until it is asked to stop. `scale` and `broker add` write what they want into the run directory.
+    private void followChanges(Supervisor supervisor) throws InterruptedException {
+        record Wanted(Arrangement arrangement, Ports ports) {}
+        var current = new Wanted(arrangement, ports);
+        while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
+            // The ports of new instances are written first, and so are read last.
+            var wanted = new Wanted(directory.arrangement(), directory.ports());
+            if (!wanted.equals(current)) {
+                supervisor.changeTo(new Processes(installation, wanted.ports()).supervised(wanted.arrangement()));
+                current = wanted;
             }
         }
     }
 
     /// Returns false if it was asked to stop.
-    private boolean startAll(List<SupervisedProcess> processes, Startup startup) throws InterruptedException {
+    private boolean startAll(Supervisor supervisor, Startup startup) throws InterruptedException {
         var plan = new Processes(installation, ports);
         plan.writeSecrets();
         plan.all(arrangement).stream()
                 .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
                 .forEach(process ->
                         new LeftOut(directory, process.name()).writeVariables(process.environment(), System.getenv()));
-        if (!startup.startInfrastructure(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE))) {
+        if (!startup.startInfrastructure(supervisor.ofKind(ProcessSpec.Kind.INFRASTRUCTURE))) {
             return false;
         }
         if (DatabaseScript.runOnce(
@@ -279,31 +270,8 @@ public final class Platform {
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        startup.acceptMissingTables(arrangement.without());
-        return startup.startServices(ofKind(processes, ProcessSpec.Kind.SERVICE));
-    }
-
-    /// Services first, all at once; then what they stand on.
-    private static void stopAll(List<SupervisedProcess> processes, Narrator narrator) {
-        narrator.say("stopping");
-        stopTogether(ofKind(processes, ProcessSpec.Kind.SERVICE));
-        stopTogether(ofKind(processes, ProcessSpec.Kind.INFRASTRUCTURE));
-        narrator.say("stopped");
-    }
-
-    private static void stopTogether(List<SupervisedProcess> processes) {
-        processes.stream()
-                .map(process -> Thread.ofPlatform().start(process::stop))
-                .toList()
-                .forEach(Platform::awaitEnd);
-    }
-
-    private static void awaitEnd(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        startup.acceptMissingTables(arrangement.absent());
+        return startup.startServices(supervisor.ofKind(ProcessSpec.Kind.SERVICE));
     }
 
     /// Runs on Ctrl-C and SIGTERM: the JVM lives on until this returns.
@@ -321,13 +289,14 @@ public final class Platform {
     /// Processes whose runner was killed go on without it; a new run wants their ports and files.
     private int stopLeftOvers() {
         int count = 0;
-        for (ProcessSpec process : new Processes(installation, ports.withConnect(0))
-                .all(directory.arrangement())
-                .reversed()) {
-            var handle = directory.handle(process.name());
+        var names = new LinkedHashSet<String>();
+        new Processes(installation, ports).all(directory.arrangement()).forEach(process -> names.add(process.name()));
+        names.addAll(directory.processes());
+        for (String process : names.reversed()) {
+            var handle = directory.handle(process);
             if (handle.isPresent()) {
-                System.out.println("stopping " + process.name() + ", left over from an earlier run");
-                Signals.askToEnd(process.name(), handle.get());
+                System.out.println("stopping " + process + ", left over from an earlier run");
+                Signals.askToEnd(process, handle.get());
                 var gone = handle.get()
                         .onExit()
                         .completeOnTimeout(handle.get(), 15, TimeUnit.SECONDS)
@@ -336,9 +305,9 @@ public final class Platform {
                     gone.destroyForcibly();
                     gone.onExit().join();
                 }
-                directory.removePid(process.name());
                 count++;
             }
+            directory.removePid(process);
         }
         return count;
     }
@@ -357,7 +326,8 @@ public final class Platform {
     }
 
     private void refuseTakenPorts() {
-        List<String> taken = ports.without(arrangement.without()).taken();
+        var taken = new ArrayList<>(ports.without(arrangement.absent()).taken());
+        taken.addAll(ports.takenOf(arrangement.furtherInstances()));
         if (!taken.isEmpty()) {
             throw new PlatformException(String.join("\nhighwater: ", taken));
         }
@@ -375,11 +345,5 @@ public final class Platform {
         }
         stopLeftOvers();
         return lock;
-    }
-
-    private static List<SupervisedProcess> ofKind(List<SupervisedProcess> processes, ProcessSpec.Kind kind) {
-        return processes.stream()
-                .filter(process -> process.spec().kind() == kind)
-                .toList();
     }
 }

@@ -58,14 +58,15 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static Ports of(int offset, Map<String, Integer> given, int brokers) {
         Map<String, Integer> usual = usual(brokers);
         given.keySet().stream()
-                .filter(name -> !usual.containsKey(name))
+                .filter(name -> !usual.containsKey(Instance.named(name).service()))
                 .findFirst()
                 .ifPresent(name -> {
                     throw new PlatformException("there is no process '%s'; ports can be given for %s"
                             .formatted(name, String.join(", ", usual.keySet())));
                 });
         var ports = new LinkedHashMap<String, Integer>();
-        usual.forEach((name, port) -> ports.put(name, given.getOrDefault(name, port + offset)));
+        usual.forEach((name, port) -> ports.put(name, port + offset));
+        ports.putAll(given);
         if (!given.containsKey(CONNECT)) {
             ports.remove(CONNECT);
         }
@@ -83,6 +84,13 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     Ports without(Set<String> names) {
         var ports = new LinkedHashMap<>(byName);
         ports.keySet().removeAll(names);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    /// The same with these ports, too.
+    Ports with(Map<String, Integer> given) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.putAll(given);
         return new Ports(ports, bootstrapServers);
     }
 
@@ -139,13 +147,15 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 : bootstrapServers;
     }
 
+    /// An [Instance] that was given no port has its usual one.
     public int of(String name) {
-        Integer port = byName.get(name);
+        var instance = Instance.named(name);
+        Integer port = byName.get(instance.service());
         if (port == null) {
             throw new PlatformException(
                     "there is no process '%s'; processes are %s".formatted(name, String.join(", ", byName.keySet())));
         }
-        return port;
+        return byName.getOrDefault(name, instance.usualPort(port));
     }
 
     /// One sentence for each port that another process holds, with what to do; empty when all are free.
@@ -161,14 +171,26 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return taken;
     }
 
+    /// The same for instances that are to start beside the other processes.
+    List<String> takenOf(List<Instance> instances) {
+        return instances.stream()
+                .map(Instance::name)
+                .filter(name ->
+                        !isFree(of(name)) || without(Set.of(name)).byName.containsValue(of(name)))
+                .map(name ->
+                        "port %s, which %s needs, is taken. Stop what listens there, or choose another with --port %s=NUMBER"
+                                .formatted(of(name), name, name))
+                .toList();
+    }
+
     private boolean isNeeded(String name) {
-        return isBrokerBundled() || !name.startsWith(BROKER);
+        return Instance.named(name).isFirst() && (isBrokerBundled() || !name.startsWith(BROKER));
     }
 
     private static boolean isFree(int port) {
         try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return false;
         }
     }

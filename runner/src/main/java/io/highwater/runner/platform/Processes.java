@@ -65,6 +65,13 @@ final class Processes {
         return List.copyOf(processes);
     }
 
+    /// Those of [#all] that the runner starts.
+    List<ProcessSpec> supervised(Arrangement arrangement) {
+        return all(arrangement).stream()
+                .filter(process -> process.kind() != Kind.EXTERNAL && process.kind() != Kind.LEFT_OUT)
+                .toList();
+    }
+
     private PostgresServer postgresServer() {
         return new PostgresServer(
                 installation.directory().folder("postgres"), installation.postgresSettings(), ports.of(Ports.POSTGRES));

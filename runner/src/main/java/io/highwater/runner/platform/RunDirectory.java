@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each process's
@@ -181,6 +182,7 @@ public record RunDirectory(Path root) {
         var properties = new Properties();
         properties.setProperty("light", String.valueOf(arrangement.light()));
         properties.setProperty("without", String.join(",", arrangement.without()));
+        arrangement.scale().forEach((service, count) -> properties.setProperty(service, String.valueOf(count)));
         write(properties, arrangementFile(), "How the platform runs, or ran last, in this directory");
     }
 
@@ -190,7 +192,11 @@ public record RunDirectory(Path root) {
         String without = properties.getProperty("without", "");
         return new Arrangement(
                 Boolean.parseBoolean(properties.getProperty("light")),
-                without.isEmpty() ? Set.of() : Set.of(without.split(",")));
+                without.isEmpty() ? Set.of() : Set.of(without.split(",")),
+                Instance.SERVICES.stream()
+                        .filter(properties::containsKey)
+                        .collect(Collectors.toMap(
+                                service -> service, service -> Integer.valueOf(properties.getProperty(service)))));
     }
 
     /// Remembers the cluster that a platform was moved to, for every start from now on.
@@ -250,9 +256,14 @@ public record RunDirectory(Path root) {
         }
     }
 
+    /// In one step, because the runner reads these files all the time.
     private static void write(Properties properties, Path file, String comment) {
-        try (Writer writer = Files.newBufferedWriter(file)) {
-            properties.store(writer, comment);
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            try (Writer writer = Files.newBufferedWriter(temporary)) {
+                properties.store(writer, comment);
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new PlatformException("cannot write " + file + ": " + FileFault.reason(file, e), e);
         }

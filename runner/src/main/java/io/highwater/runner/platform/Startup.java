@@ -159,11 +159,13 @@ final class Startup {
                 .flatMap(process -> starting(process).stream())
                 .map(ProcessSpec::name)
                 .toList();
-        if (rest.equals(List.of(Ports.RELAY))) {
-            String log = Logs.lastLines(directory.log(Ports.RELAY), LINES_OF_A_START);
-            if (acceptedComplaints.stream().anyMatch(log::contains)) {
-                started.add(Ports.RELAY);
-                say(Ports.RELAY + " runs, and waits for the first start of what is left out");
+        if (rest.stream().allMatch(name -> Instance.named(name).service().equals(Ports.RELAY))) {
+            for (String relay : rest) {
+                String log = Logs.lastLines(directory.log(relay), LINES_OF_A_START);
+                if (acceptedComplaints.stream().anyMatch(log::contains)) {
+                    started.add(relay);
+                    say(relay + " runs, and waits for the first start of what is left out");
+                }
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// How each process of the platform with these ports is.
 public final class Status {
-    private static final String LINE = "%-32s %-8s %8s  %s%n";
+    private static final String LINE = "%-34s %-8s %8s  %s%n";
 
     private final List<ProcessSpec> processes;
     private final RunDirectory directory;
@@ -22,7 +22,7 @@ public final class Status {
     }
 
     /// Prints one line a process, and one for each application inside a process. Returns 0 only if all are healthy,
-    /// apart from those that are left to the user.
+    /// apart from those that are left to the user or scaled to zero.
     public int print(PrintStream out) {
         boolean healthy = true;
         long all = 0;
@@ -34,8 +34,14 @@ public final class Status {
                 healthy &= print(application, "", out);
             }
         }
+        Arrangement arrangement = directory.arrangement();
+        for (String service : Instance.SERVICES) {
+            if (arrangement.instancesOf(service).isEmpty()) {
+                out.printf(LINE, service, "stopped", "", "'./highwater scale %s 1' starts it".formatted(service));
+            }
+        }
         if (all > 0) {
-            out.printf("%-32s %-8s %8s%n", "memory of all", "", megabytes(all));
+            out.printf("%-34s %-8s %8s%n", "memory of all", "", megabytes(all));
         }
         return healthy ? 0 : 1;
     }

@@ -116,11 +116,12 @@ final class SupervisedProcess {
     /// Returns whether it was held.
     private boolean waitWhileHeld(String end) {
         var holds = new Holds(directory);
-        if (!holds.isHeld(spec)) {
+        var until = holds.heldUntil(spec.name());
+        if (until.isEmpty()) {
             return false;
         }
-        narrator.warn("%s %s; it stays down until it is started in the console".formatted(spec.name(), end));
-        while (holds.isHeld(spec)) {
+        narrator.warn("%s %s; it stays down until %s".formatted(spec.name(), end, until.get()));
+        while (holds.heldUntil(spec.name()).isPresent()) {
             if (pauseUnlessStopping(FIRST_PAUSE)) {
                 break;
             }

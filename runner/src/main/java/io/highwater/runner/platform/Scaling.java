@@ -1,0 +1,95 @@
+package io.highwater.runner.platform;
+
+import io.highwater.files.FileFault;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Changes the number of a service's instances in a running platform, whose runner starts and stops them.
+///
+/// @param patience for each instance to stop or to become healthy
+public record Scaling(RunDirectory directory, Duration patience, PrintStream out) {
+    private static final long POLL_MS = 250;
+
+    /// Returns when the surplus instances have ended and the others are healthy. Those with the highest numbers go.
+    ///
+    /// @param count from 0 to [Instance#MOST]
+    /// @param ports by name; only those of new instances count
+    /// @throws PlatformException if that is impossible, and then nothing has changed; or if it takes too long
+    public void scale(String service, int count, Map<String, Integer> ports) throws InterruptedException {
+        Arrangement before = request(service, count, ports);
+        for (Instance instance : Instance.upTo(Instance.MOST, service).subList(count, Instance.MOST)) {
+            await(instance, () -> new Holds(directory).isOffered(instance.name()) ? "does not stop" : "");
+            if (before.instancesOf(service).contains(instance)) {
+                out.println(instance.name() + " has stopped");
+            }
+        }
+        for (Instance instance : Instance.upTo(count, service)) {
+            if (!before.without().contains(instance.name())) {
+                int port = directory.ports().of(instance.name());
+                await(instance, Health.http(port, Applications.HEALTH));
+                out.printf("%s is healthy at http://localhost:%s%n", instance.name(), port);
+            }
+        }
+    }
+
+    /// Returns the former arrangement. Commands that run at the same time take turns.
+    private Arrangement request(String service, int count, Map<String, Integer> given) {
+        Path lock = directory.folder("run").resolve("scale.lock");
+        try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = file.lock()) {
+            Arrangement before = directory.arrangement();
+            Arrangement after = before.scaled(service, count);
+            requireStarted();
+            var added = new ArrayList<>(after.instancesOf(service));
+            added.removeAll(before.instancesOf(service));
+            directory.writePorts(freePorts(added, given));
+            directory.writeArrangement(after);
+            return before;
+        } catch (IOException e) {
+            throw new PlatformException("cannot use " + lock + ": " + FileFault.reason(lock, e), e);
+        }
+    }
+
+    private Ports freePorts(List<Instance> added, Map<String, Integer> given) {
+        var own = new HashMap<>(given);
+        own.keySet().retainAll(added.stream().map(Instance::name).toList());
+        Ports ports = directory.ports().with(own);
+        List<String> taken = ports.takenOf(added);
+        if (!taken.isEmpty()) {
+            throw new PlatformException(String.join("\nhighwater: ", taken));
+        }
+        return ports;
+    }
+
+    private void requireStarted() {
+        if (directory.runner().isEmpty()) {
+            throw new PlatformException(
+                    "no platform runs in %s; './highwater up' starts it".formatted(directory.root()));
+        }
+        if (!new StartReport(directory).outcome().equals(Optional.of(StartReport.Outcome.HEALTHY))) {
+            throw new PlatformException(
+                    "the platform is still starting; try again when './highwater status' shows it healthy");
+        }
+    }
+
+    private void await(Instance instance, Health wanted) throws InterruptedException {
+        long begin = System.nanoTime();
+        for (String complaint = wanted.complaint(); !complaint.isEmpty(); complaint = wanted.complaint()) {
+            requireStarted();
+            if (System.nanoTime() - begin > patience.toNanos()) {
+                throw new PlatformException("%s %s. The runner keeps trying; see './highwater logs %s'"
+                        .formatted(instance.name(), complaint, instance.name()));
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+}
