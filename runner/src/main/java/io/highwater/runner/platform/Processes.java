@@ -146,6 +146,11 @@ final class Processes {
         settings.put("log.dirs", installation.directory().folder(name));
         // Each topic is created by its owner, with its partitions and settings.
         settings.put("auto.create.topics.enable", false);
+        // A killed instance keeps its partitions for a session, by default for 45 s.
+        settings.put("group.consumer.session.timeout.ms", 10_000);
+        settings.put("group.consumer.min.session.timeout.ms", 10_000);
+        settings.put("group.consumer.heartbeat.interval.ms", 2_000);
+        settings.put("group.consumer.min.heartbeat.interval.ms", 2_000);
         List<String> brokers = ports.brokers();
         if (brokers.size() > 1) {
             int node = brokers.indexOf(name) + 1;

@@ -48,11 +48,12 @@ final class KafkaClients implements AutoCloseable {
 
     /// @param consumer the settings of the application's consumers
     /// @param producer the settings of its producers
-    KafkaClients(Map<String, Object> consumer, Map<String, Object> producer) {
+    /// @param negotiates whether the [GroupProtocol] is chosen by the cluster
+    KafkaClients(Map<String, Object> consumer, Map<String, Object> producer, boolean negotiates) {
         var reading = new HashMap<>(CONSUMER_DEFAULTS);
         reading.putAll(consumer);
         reading.putAll(CONSUMER);
-        consumers = new DefaultKafkaConsumerFactory<>(reading);
+        consumers = new Consumers(reading, new GroupProtocol(adminOf(reading)), negotiates);
 
         var writing = new HashMap<>(producer);
         writing.putAll(PRODUCER);
@@ -83,7 +84,11 @@ final class KafkaClients implements AutoCloseable {
 
     /// The settings of an admin client with the consumers' address and login.
     Map<String, Object> admin() {
-        var settings = new HashMap<>(consumers.getConfigurationProperties());
+        return adminOf(consumers.getConfigurationProperties());
+    }
+
+    private static Map<String, Object> adminOf(Map<String, Object> consumer) {
+        var settings = new HashMap<>(consumer);
         settings.remove(ConsumerConfig.CLIENT_ID_CONFIG);
         settings.keySet()
                 .removeIf(name -> ConsumerConfig.configNames().contains(name)

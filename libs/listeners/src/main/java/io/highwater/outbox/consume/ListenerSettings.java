@@ -16,6 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///                             that the listeners read.
 /// @param keepDeadLetters      Whether existing dead letter topics get an unlimited retention, as new ones do.
 /// @param topicCheckInterval   How often topics that were deleted are looked for, and created again.
+/// @param negotiateProtocol    Whether consumers use group.protocol=consumer where the cluster has it.
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("4") int attempts,
@@ -25,7 +26,8 @@ record ListenerSettings(
         @DefaultValue("correlationId") String correlationLogKey,
         @DefaultValue("false") boolean createDeclaredTopics,
         @DefaultValue("false") boolean keepDeadLetters,
-        @DefaultValue("20s") Duration topicCheckInterval) {
+        @DefaultValue("20s") Duration topicCheckInterval,
+        @DefaultValue("false") boolean negotiateProtocol) {
     ListenerSettings {
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");

@@ -90,7 +90,8 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<ConsumerFactory<?, ?>> consumerFactories,
             ObjectProvider<ProducerFactory<?, ?>> producerFactories,
             KafkaProperties properties,
-            KafkaConnectionDetails connection) {
+            KafkaConnectionDetails connection,
+            ListenerSettings listener) {
         var consumers = consumerFactories.getIfUnique();
         var producers = producerFactories.getIfUnique();
         var settings = KafkaConfigBuilder.of(properties);
@@ -100,7 +101,8 @@ public final class ListenersAutoConfiguration {
                         : consumers.getConfigurationProperties(),
                 producers == null
                         ? settings.producer().withConnectionDetails(connection).build()
-                        : producers.getConfigurationProperties());
+                        : producers.getConfigurationProperties(),
+                listener.negotiateProtocol());
         consumerFactories.ifUnique(clients::watchLike);
         return clients;
     }

@@ -11,6 +11,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
 import org.springframework.kafka.listener.ConsumerRecordRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -66,6 +67,11 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
+        if (thrown instanceof Consumers.MembershipEndedException) {
+            // Health then shows it, and Listeners starts it again.
+            new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
+            return;
+        }
         var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);

@@ -28,9 +28,20 @@ public final class TestBroker {
     private static String startOwn() {
         var directory = ScratchFolder.create("highwater-test-broker");
         var broker = Broker.start(BrokerConfig.of(Map.of(
-                "listeners", "PLAINTEXT://localhost:0",
-                "log.dirs", directory.toString(),
-                "highwater.http.port", "-1")));
+                "listeners",
+                "PLAINTEXT://localhost:0",
+                "log.dirs",
+                directory.toString(),
+                "group.consumer.session.timeout.ms",
+                "10000",
+                "group.consumer.min.session.timeout.ms",
+                "10000",
+                "group.consumer.heartbeat.interval.ms",
+                "500",
+                "group.consumer.min.heartbeat.interval.ms",
+                "500",
+                "highwater.http.port",
+                "-1")));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             broker.close();
             ScratchFolder.delete(directory);
