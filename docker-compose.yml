@@ -4,6 +4,7 @@
 #   with both:                        docker compose --profile kafka-observability up --build --wait
 #   with TLS, logins and ACLs:        docker compose --profile secure up --build --wait
 #   with Kafka Connect:               docker compose --profile connect up --build --wait
+#   with several instances:           see docker-compose.scale.yml
 # ./highwater up runs the same processes without containers. Shared settings are in .env (ports, heap sizes) and in
 # infrastructure/ (options of the JVM, PostgreSQL and Redis). Manual: infrastructure/docker/README.md
 name: highwater
@@ -234,6 +235,11 @@ services:
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR: "1"
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
       KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: "0"
+      # A killed instance keeps its partitions for a session, by default for 45 s.
+      KAFKA_GROUP_CONSUMER_SESSION_TIMEOUT_MS: "10000"
+      KAFKA_GROUP_CONSUMER_MIN_SESSION_TIMEOUT_MS: "10000"
+      KAFKA_GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS: "2000"
+      KAFKA_GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS: "2000"
       KAFKA_HEAP_OPTS: -Xms256m -Xmx512m
     volumes: ["kafka:/var/lib/kafka/data"]
     # The image declares more volumes. They stay empty, and as unnamed volumes they would not be removed.
@@ -261,6 +267,7 @@ services:
       HIGHWATER_CONSOLE_NOTIFICATION_DEAD_LETTER_WORKER: http://notification-dead-letter-worker:8080
       HIGHWATER_CONSOLE_OUTBOX_RELAY: http://outbox-relay:8080
       HIGHWATER_CONSOLE_ORDER_INSIGHTS: http://order-insights:8080
+      HIGHWATER_CONSOLE_INSTANCES_BY_DNS: "true"
       HIGHWATER_CONSOLE_TRACE_URL:
       HIGHWATER_ZIPKIN_PAGE: http://localhost:${HIGHWATER_PORT_ZIPKIN}/zipkin/traces/
       HIGHWATER_CONSOLE_GREETING: |

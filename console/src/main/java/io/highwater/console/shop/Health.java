@@ -1,19 +1,45 @@
 package io.highwater.console.shop;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// What a process says of itself at `/actuator/health`.
+/// What the instances of a service say of themselves at `/actuator/health`.
 ///
 /// @param failing      its components that are `DOWN`, such as `db`
 /// @param stopped      why its listeners do not run
 /// @param waitingFor   what its listeners wait for: sentences that begin with `jdbc:` or `the broker`
 /// @param openCircuits the channels whose provider has failed so often that its circuit opened
+/// @param well         how many of the `instances` answer, and have no failing component
 public record Health(
-        Answer answer, List<String> failing, List<String> stopped, List<String> waitingFor, List<String> openCircuits) {
-    /// How the question was answered.
+        Answer answer,
+        List<String> failing,
+        List<String> stopped,
+        List<String> waitingFor,
+        List<String> openCircuits,
+        int well,
+        int instances) {
+    /// Of one instance.
+    public Health(
+            Answer answer,
+            List<String> failing,
+            List<String> stopped,
+            List<String> waitingFor,
+            List<String> openCircuits) {
+        this(
+                answer,
+                failing,
+                stopped,
+                waitingFor,
+                openCircuits,
+                answer == Answer.GIVEN && failing.isEmpty() ? 1 : 0,
+                1);
+    }
+
+    /// How the question was answered; the best first.
     public enum Answer {
         GIVEN,
         /// The process lives, but its checks do not end.
@@ -37,6 +63,22 @@ public record Health(
                 texts(listeners.path("reasons")),
                 texts(listeners.path("waitingFor")),
                 namesWith(components.path("providers").path("details"), Health::isFailing));
+    }
+
+    /// The others do the work of an instance that is down. One that runs keeps its partitions, so its findings count.
+    Health and(Health other) {
+        return new Health(
+                Collections.min(List.of(answer, other.answer)),
+                union(failing, other.failing),
+                union(stopped, other.stopped),
+                union(waitingFor, other.waitingFor),
+                union(openCircuits, other.openCircuits),
+                well + other.well,
+                instances + other.instances);
+    }
+
+    private static List<String> union(List<String> some, List<String> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
     public boolean isDown() {

@@ -7,6 +7,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.stereotype.Component;
@@ -23,10 +24,12 @@ public final class HealthChecks {
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
     private final Map<String, String> addresses;
+    private final Instances instances;
     private final RestClient patient = client(PATIENCE);
     private final RestClient impatient = client(SHORT_PATIENCE);
 
-    HealthChecks(ConsoleSettings settings) {
+    HealthChecks(ConsoleSettings settings, Instances instances) {
+        this.instances = instances;
         addresses = settings.addresses();
     }
 
@@ -40,29 +43,40 @@ public final class HealthChecks {
 
     /// @throws ProblemException when something answers that is no health report
     public Health of(Operator operator, String process) {
+        List<String> all = instances.of(process);
+        return all.stream()
+                .gather(Gatherers.mapConcurrent(all.size(), address -> of(operator, new Target(process, address))))
+                .reduce(Health::and)
+                .orElseThrow();
+    }
+
+    private record Target(String process, String address) {}
+
+    private Health of(Operator operator, Target instance) {
         try {
-            return Health.of(ask(patient, operator, process, ""));
+            return Health.of(ask(patient, operator, instance, ""));
         } catch (RestClientException e) {
-            boolean hangs = e.contains(SocketTimeoutException.class) && isAlive(operator, process);
+            boolean hangs = e.contains(SocketTimeoutException.class) && isAlive(operator, instance);
             return Health.of(hangs ? Health.Answer.HANGS : Health.Answer.NONE);
         }
     }
 
-    /// Whether the process says that all is well. That needs no token.
+    /// Whether each instance says that all is well. That needs no token.
     boolean isUp(String process) {
         try {
-            return ask(patient, Operator.of(null), process, "")
-                    .path("status")
-                    .asString()
-                    .equals("UP");
+            return instances.of(process).stream()
+                    .allMatch(address -> ask(patient, Operator.of(null), new Target(process, address), "")
+                            .path("status")
+                            .asString()
+                            .equals("UP"));
         } catch (RestClientException | ProblemException _) {
             return false;
         }
     }
 
-    private boolean isAlive(Operator operator, String process) {
+    private boolean isAlive(Operator operator, Target instance) {
         try {
-            ask(impatient, operator, process, "/liveness");
+            ask(impatient, operator, instance, "/liveness");
             return true;
         } catch (RestClientException _) {
             return false;
@@ -70,9 +84,9 @@ public final class HealthChecks {
     }
 
     /// A report comes with the status 200 or 503.
-    private JsonNode ask(RestClient client, Operator operator, String process, String group) {
+    private JsonNode ask(RestClient client, Operator operator, Target instance, String group) {
         var answer = client.get()
-                .uri(addresses.get(process) + "/actuator/health" + group)
+                .uri(instance.address + "/actuator/health" + group)
                 .accept(MediaType.APPLICATION_JSON)
                 .headers(headers -> {
                     if (operator.isSignedIn()) {
@@ -84,8 +98,8 @@ public final class HealthChecks {
                 .toEntity(JsonNode.class);
         JsonNode report = answer.getBody();
         if (report == null || !report.path("status").isString()) {
-            throw ProblemException.unavailable(
-                    "%s answers %s when it is asked for its health.".formatted(process, answer.getStatusCode()));
+            throw ProblemException.unavailable("%s answers %s when it is asked for its health."
+                    .formatted(instance.process, answer.getStatusCode()));
         }
         return report;
     }

@@ -16,6 +16,7 @@ import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
@@ -33,37 +34,60 @@ import tools.jackson.databind.json.JsonMapper;
 class ServiceClients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final String RELAY = "outbox-relay";
+    private static final int REMEMBERED_RELAYS = 16;
 
-    @Bean
-    Orders orderService(ConsoleSettings settings) {
-        return client(Orders.class, "order-service", settings.orderService());
+    private final ConsoleSettings settings;
+    private final Instances instances;
+
+    ServiceClients(ConsoleSettings settings, Instances instances) {
+        this.settings = settings;
+        this.instances = instances;
     }
 
     @Bean
-    Sagas.Api sagaOrchestrator(ConsoleSettings settings) {
-        return client(Sagas.Api.class, "saga-orchestrator", settings.sagaOrchestrator());
+    Orders orderService() {
+        return client(Orders.class, "order-service");
     }
 
     @Bean
-    Notifications.Api notificationService(ConsoleSettings settings) {
-        return client(Notifications.Api.class, "notification-service", settings.notificationService());
+    Sagas.Api sagaOrchestrator() {
+        return client(Sagas.Api.class, "saga-orchestrator");
     }
 
     @Bean
-    Relay outboxRelay(ConsoleSettings settings) {
-        return client(Relay.class, "outbox-relay", settings.outboxRelay());
+    Notifications.Api notificationService() {
+        return client(Notifications.Api.class, "notification-service");
     }
 
     @Bean
-    Insights orderInsights(ConsoleSettings settings) {
-        return client(Insights.class, "order-insights", settings.orderInsights());
+    Relay outboxRelay() {
+        var byAddress = new ConcurrentLruCache<String, Relay>(
+                REMEMBERED_RELAYS,
+                address -> client(Relay.class, RELAY, RestClient.builder().baseUrl(address)));
+        return new Relays(
+                client(Relay.class, RELAY),
+                () -> instances.of(RELAY).stream().map(byAddress::get).toList());
     }
 
-    private static <T> T client(Class<T> api, String service, String url) {
+    @Bean
+    Insights orderInsights() {
+        return client(Insights.class, "order-insights");
+    }
+
+    private <T> T client(Class<T> api, String service) {
+        String address = settings.addresses().getOrDefault(service, "");
+        return client(
+                api,
+                service,
+                RestClient.builder().baseUrl(address).requestInterceptor(new Failover(instances, service)));
+    }
+
+    private static <T> T client(Class<T> api, String service, RestClient.Builder target) {
         var connections = new SimpleClientHttpRequestFactory();
         connections.setConnectTimeout(CONNECT_TIMEOUT);
         connections.setReadTimeout(READ_TIMEOUT);
-        var rest = RestClient.builder().baseUrl(url).requestFactory(connections).build();
+        var rest = target.requestFactory(connections).build();
         return HttpServiceProxyFactory.builderFor(new NamedFailures(service, RestClientAdapter.create(rest)))
                 .customArgumentResolver(ServiceClients::addToken)
                 .build()

@@ -19,7 +19,7 @@ import org.yaml.snakeyaml.Yaml;
 class ComposeFileTest {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
 
-    /// Of the images' entry point, and the greeting, which the runner prints itself.
+    /// Of the images' entry point, and what the runner does itself: naming the instances, and the greeting.
     private static final List<String> ONLY_IN_CONTAINERS = List.of(
             "HIGHWATER_COMPILER",
             "HIGHWATER_HEAP",
@@ -27,6 +27,7 @@ class ComposeFileTest {
             "HIGHWATER_PUBLISHED_ADDRESS",
             "HIGHWATER_ZIPKIN_HOST",
             "HIGHWATER_ZIPKIN_PAGE",
+            "HIGHWATER_CONSOLE_INSTANCES_BY_DNS",
             "HIGHWATER_CONSOLE_GREETING");
 
     @TempDir

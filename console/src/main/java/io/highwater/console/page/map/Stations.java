@@ -24,7 +24,13 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
         boolean isBlamed = diagnosis.blames(Link.SERVICE, name) || diagnosis.blames(Link.RELAY, name);
         String state = health == null ? UNKNOWN : health.isDown() ? "down" : isBlamed ? "not healthy" : "up";
         String page = name.equals(Topology.RELAY) ? "/relay" : "/break";
-        return new Station("service-" + name, name, state, tone(state, isBlamed, false), page, Inflow.NONE);
+        return new Station(
+                "service-" + name,
+                name,
+                state + instances(health),
+                tone(state, isBlamed, lacksInstance(health)),
+                page,
+                Inflow.NONE);
     }
 
     Station outbox(Topology.Outbox outbox) {
@@ -103,8 +109,11 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
         return new Station(
                 "consumer-%s-%s".formatted(process, subscription.topic()),
                 process,
-                state,
-                tone(state, isDown || isBehind, waits || (backlog != null && !backlog.hasMembers())),
+                state + instances(health),
+                tone(
+                        state,
+                        isDown || isBehind,
+                        waits || lacksInstance(health) || (backlog != null && !backlog.hasMembers())),
                 "/cluster/groups?q=" + process,
                 inflow(subscription, backlog == null ? "" : lag(backlog)));
     }
@@ -115,6 +124,16 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
         String state = isBlamed ? "circuit open" : health == null || health.isDown() ? UNKNOWN : "in use";
         return new Station(
                 "providers", "providers", state, tone(state, isBlamed, false), "/attention#parked", Inflow.NONE);
+    }
+
+    private static String instances(@Nullable Health health) {
+        return health == null || health.instances() == 1
+                ? ""
+                : " · %s of %s".formatted(health.well(), health.instances());
+    }
+
+    private static boolean lacksInstance(@Nullable Health health) {
+        return health != null && health.instances() > 1 && health.well() < health.instances();
     }
 
     private static String describe(Observation.Log log) {
