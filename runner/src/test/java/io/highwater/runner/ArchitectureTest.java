@@ -31,7 +31,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        chaos     | demo platform
+        chaos     | demo log platform
         load      | demo platform
         demo      | platform
         move      | platform

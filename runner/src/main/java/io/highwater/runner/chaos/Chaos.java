@@ -3,6 +3,7 @@ package io.highwater.runner.chaos;
 import io.highwater.runner.demo.ShopClient;
 import io.highwater.runner.platform.Addresses;
 import io.highwater.runner.platform.Arrangement;
+import io.highwater.runner.platform.Instance;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
@@ -14,7 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Orders at a steady rate, and everything that can go wrong with a process, for a while; then the proof that all five
+/// Orders at a steady rate, and everything that can go wrong with a process, for a while; then the proof that all
 /// promises of the platform were kept. For a platform of this machine that gets no other orders.
 public final class Chaos {
     private final RunDirectory directory;
@@ -50,7 +51,7 @@ public final class Chaos {
         if (processes.contains(Arrangement.HOST)) {
             out.println(directory.arrangement().hostNote());
         }
-        var shop = new ShopClient(Addresses.in(directory));
+        var shop = new ShopClient(Addresses.ofAnyInstanceIn(directory));
         var run = Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
         var customers = new Customers(shop, run);
         var promises = new Promises(shop, directory.kafkaClient(directory.ports()));
@@ -58,7 +59,12 @@ public final class Chaos {
         promises.open();
 
         var begin = Instant.now();
-        var saboteur = new Saboteur(directory, new Disturbances(processes, seed, duration), text -> say(begin, text));
+        var withDatabase = processes.stream()
+                .filter(process -> process.equals(Arrangement.HOST)
+                        || Instance.named(process).hasDatabase())
+                .toList();
+        var saboteur = new Saboteur(
+                directory, new Disturbances(processes, withDatabase, seed, duration), text -> say(begin, text));
         var orders = Thread.ofVirtual().unstarted(() -> order(customers, begin.plus(duration)));
         var failure = new AtomicReference<Throwable>();
         orders.setUncaughtExceptionHandler((_, thrown) -> failure.set(thrown));
@@ -86,18 +92,23 @@ public final class Chaos {
     }
 
     private int report(Customers customers, Saboteur saboteur, Promises promises, List<Promises.Verdict> verdicts) {
-        out.printf("%n%-34s %6s %9s %7s%n", "", "killed", "restarted", "paused");
+        out.printf("%n%-34s %6s %9s %7s %17s%n", "", "killed", "restarted", "paused", "without database");
         saboteur.done()
                 .forEach((process, times) -> out.printf(
-                        "%-34s %6s %9s %7s%n",
+                        "%-34s %6s %9s %7s %17s%n",
                         process,
                         times.getOrDefault(Disturbance.Kind.KILL, 0),
                         times.getOrDefault(Disturbance.Kind.RESTART, 0),
-                        times.getOrDefault(Disturbance.Kind.PAUSE, 0)));
+                        times.getOrDefault(Disturbance.Kind.PAUSE, 0),
+                        times.getOrDefault(Disturbance.Kind.OUTAGE, 0)));
         out.printf(
                 "%n%s orders ended %s; %s requests had to be made again; %s messages may have arrived twice, and say"
-                        + " so%n",
-                customers.placed().size(), promises.ends(), customers.askedAgain(), promises.possibleDuplicates());
+                        + " so; %s deadlines fired%n",
+                customers.placed().size(),
+                promises.ends(),
+                customers.askedAgain(),
+                promises.possibleDuplicates(),
+                promises.firedDeadlines());
         for (var verdict : verdicts) {
             out.printf("%-8s %s%n", verdict.complaints().isEmpty() ? "kept" : "BROKEN", verdict.promise());
             verdict.complaints().forEach(complaint -> out.println("           " + complaint));

@@ -13,7 +13,9 @@ record Disturbance(Duration at, String process, Kind kind, Duration pause) {
         /// An orderly stop; started again at once.
         RESTART,
         /// Stands still as if its machine were frozen: neither answers nor hangs up.
-        PAUSE
+        PAUSE,
+        /// A service is restarted while its database is down.
+        OUTAGE
     }
 
     @Override
@@ -21,6 +23,7 @@ record Disturbance(Duration at, String process, Kind kind, Duration pause) {
         return switch (kind) {
             case KILL -> "killed " + process;
             case RESTART -> "restarted " + process;
+            case OUTAGE -> "restarted %s while its database is down".formatted(process);
             case PAUSE -> "paused %s for %s s".formatted(process, pause.toSeconds());
         };
     }

@@ -33,6 +33,7 @@ public final class Promises {
     private final Map<String, JsonNode> stockBefore = new TreeMap<>();
     private final Map<String, JsonNode> ended = new LinkedHashMap<>();
     private final Map<String, List<JsonNode>> deliveries = new LinkedHashMap<>();
+    private final Map<String, Deadlines> deadlines = new LinkedHashMap<>();
 
     /// @param cluster client properties for the platform's Kafka cluster
     public Promises(ShopClient shop, Map<String, Object> cluster) {
@@ -63,6 +64,7 @@ public final class Promises {
                 eventually("everybody was told of everything, once", () -> untold(orders)),
                 eventually("stock and credit balance", () -> unbalanced(orders, users)),
                 eventually("each customer heard in the order in which it happened", () -> disordered(users)),
+                eventually("no deadline of a saga fired twice", () -> repeatedDeadlines(orders)),
                 eventually("every consumer has caught up with its backlog", this::behind));
     }
 
@@ -83,6 +85,10 @@ public final class Promises {
                 .flatMap(List::stream)
                 .filter(delivery -> delivery.path("duplicatePossible").asBoolean())
                 .count();
+    }
+
+    int firedDeadlines() {
+        return deadlines.values().stream().mapToInt(Deadlines::fired).sum();
     }
 
     private interface Check {
@@ -238,6 +244,18 @@ public final class Promises {
                 }
             });
         });
+        return shortened(complaints);
+    }
+
+    private List<String> repeatedDeadlines(List<Placed> orders) throws InterruptedException {
+        var complaints = new ArrayList<String>();
+        for (var placed : orders) {
+            var id = placed.orderId();
+            var ofOrder = deadlines.containsKey(id) ? deadlines.get(id) : Deadlines.of(shop.saga(id));
+            deadlines.put(id, ofOrder);
+            ofOrder.repeated()
+                    .forEach(step -> complaints.add("a deadline of %s fired twice for order %s".formatted(step, id)));
+        }
         return shortened(complaints);
     }
 

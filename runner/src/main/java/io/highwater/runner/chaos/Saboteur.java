@@ -85,6 +85,11 @@ final class Saboteur {
             case KILL -> handle.get().destroyForcibly();
             case RESTART -> Signals.askToEnd(disturbance.process(), handle.get());
             case PAUSE -> pause(handle.get(), disturbance.pause());
+            case OUTAGE -> {
+                boolean waits = new DatabaseOutage(directory).restart(disturbance.process(), handle.get());
+                report.accept("%s %s its database, which now starts again"
+                        .formatted(disturbance.process(), waits ? "waits for" : "has not yet asked for"));
+            }
         }
     }
 

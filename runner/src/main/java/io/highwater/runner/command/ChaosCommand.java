@@ -11,8 +11,9 @@ import picocli.CommandLine.Option;
         header = "Kills, restarts and pauses processes at random while orders come.",
         description = {
             "",
-            "Exits with 0 only if every order came to a clean end, stock and credit balance, and each customer was"
-                    + " notified once of each event.",
+            "It hits every instance, and also restarts a service while its database is down.",
+            "Exits with 0 only if every order came to a clean end, stock and credit balance, each customer was"
+                    + " notified once of each event, and no deadline fired twice.",
             ""
         })
 final class ChaosCommand extends PlatformCommand {

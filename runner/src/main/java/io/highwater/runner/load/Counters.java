@@ -8,7 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,16 +22,14 @@ import java.util.regex.Pattern;
 record Counters(long roundTrips, long transactions, long catalogChecks, Map<String, Long> requests) {
     static final Counters NONE = new Counters(0, 0, 0, Map.of());
 
-    private static final List<String> WITH_DATABASE = List.of(
-            Ports.ORDER, Ports.INVENTORY, Ports.PAYMENT, Ports.SAGA, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER);
     private static final Pattern SAMPLE = Pattern.compile("(?m)^(highwater_\\w+_total)(?:\\{(.*)})? (\\S+)$");
     private static final Pattern API = Pattern.compile("\\bapi=\"(\\w+)\"");
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /// Empty when the process does not answer; [#NONE] for one that counts nothing of this.
     static Optional<Counters> of(String process, Ports ports, HttpClient http) {
-        String service = Instance.named(process).service();
-        if (WITH_DATABASE.contains(service) || service.equals(Ports.RELAY)) {
+        var instance = Instance.named(process);
+        if (instance.hasDatabase() || instance.service().equals(Ports.RELAY)) {
             return read(http, ports.of(process), "/actuator/prometheus");
         }
         return ports.brokers().contains(process)

@@ -23,6 +23,13 @@ public final class Tail {
         this.parser = parser;
     }
 
+    /// Skips what the file has so far.
+    public static Tail fromNow(Path file, LineParser parser) {
+        var tail = new Tail(file, parser);
+        tail.position = file.toFile().length();
+        return tail;
+    }
+
     /// How many bytes of the file have been returned.
     public long position() {
         return position;

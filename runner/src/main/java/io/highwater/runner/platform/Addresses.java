@@ -4,6 +4,7 @@ import io.highwater.runner.secure.Tokens;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// Where the services' REST endpoints are.
 public interface Addresses {
@@ -28,6 +29,16 @@ public interface Addresses {
     /// The platform that runs in a directory, as its operator.
     static Addresses in(RunDirectory directory) {
         return local(directory.ports()).with(new Tokens(directory.secrets()).ofRunner());
+    }
+
+    /// As [#in], but each request goes to any instance of its service, as behind a load balancer.
+    static Addresses ofAnyInstanceIn(RunDirectory directory) {
+        Addresses any = service -> {
+            int count = directory.arrangement().instancesOf(service).size();
+            var instance = new Instance(service, 1 + ThreadLocalRandom.current().nextInt(Math.max(1, count)));
+            return local(directory.ports()).of(instance.name());
+        };
+        return any.with(in(directory).token());
     }
 
     /// Processes of this machine.

@@ -47,6 +47,12 @@ public record Instance(String service, int number) {
         return number == 1;
     }
 
+    /// Whether it keeps its state in PostgreSQL.
+    public boolean hasDatabase() {
+        return SERVICES.contains(service)
+                && !List.of(Ports.RELAY, Ports.INSIGHTS).contains(service);
+    }
+
     /// The name of what each instance has for itself, such as a folder.
     String numbered(String name) {
         return isFirst() ? name : name + "-" + number;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DisturbancesTest {
     private static final List<String> PROCESSES =
             List.of("postgres", "redis", "broker", "order-service", "outbox-relay");
-    private static final int ROUND = 9;
+    private static final int ROUND = 10;
 
     @Test
     void theSameSeedDoesTheSameAgain() {
@@ -30,7 +30,10 @@ class DisturbancesTest {
                     .filteredOn(each -> each.kind() == Kind.KILL)
                     .extracting(Disturbance::process)
                     .containsExactlyInAnyOrderElementsOf(PROCESSES);
-            assertThat(round).extracting(Disturbance::kind).contains(Kind.RESTART, Kind.PAUSE);
+            assertThat(round)
+                    .extracting(Disturbance::kind)
+                    .startsWith(Kind.OUTAGE)
+                    .contains(Kind.RESTART, Kind.PAUSE);
             assertThat(round.getLast().at()).isLessThan(Duration.ofSeconds(seconds));
         }
     }
@@ -38,7 +41,7 @@ class DisturbancesTest {
     @Test
     void aShortTimeHasOneRound() {
         for (var seed = 0; seed < 1_000; seed++) {
-            assertThat(first(ROUND + 1, seed, 44).getLast().at()).isGreaterThanOrEqualTo(Duration.ofSeconds(44));
+            assertThat(first(ROUND + 1, seed, 42).getLast().at()).isGreaterThanOrEqualTo(Duration.ofSeconds(42));
         }
     }
 
@@ -54,7 +57,7 @@ class DisturbancesTest {
     }
 
     private static List<Disturbance> first(int count, long seed, int seconds) {
-        var disturbances = new Disturbances(PROCESSES, seed, Duration.ofSeconds(seconds));
+        var disturbances = new Disturbances(PROCESSES, List.of("order-service"), seed, Duration.ofSeconds(seconds));
         return Stream.generate(disturbances::next).limit(count).toList();
     }
 }

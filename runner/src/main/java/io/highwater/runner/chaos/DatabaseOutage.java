@@ -1,0 +1,66 @@
+package io.highwater.runner.chaos;
+
+import io.highwater.runner.log.LineParser;
+import io.highwater.runner.log.Tail;
+import io.highwater.runner.platform.Arrangement;
+import io.highwater.runner.platform.Holds;
+import io.highwater.runner.platform.Ports;
+import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.platform.Signals;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// Restarts a service while PostgreSQL, which has all databases, is down.
+record DatabaseOutage(RunDirectory directory) {
+    private static final long POLL_MS = 200;
+
+    /// For each step. Orders wait meanwhile, and their sagas give up after some minutes.
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /// What a service logs when it misses its database.
+    private static final String WAITING = "waiting for jdbc:";
+
+    /// Lets PostgreSQL start again when the new process has missed it.
+    ///
+    /// @return false if the process did not get so far in time
+    boolean restart(String process, ProcessHandle handle) throws InterruptedException {
+        var holds = new Holds(directory);
+        var onCtrlC = new Thread(() -> holds.release(Ports.POSTGRES));
+        Runtime.getRuntime().addShutdownHook(onCtrlC);
+        try {
+            holds.hold(Ports.POSTGRES, "chaos has restarted " + process);
+            directory.handle(Ports.POSTGRES).ifPresent(postgres -> Signals.askToEnd(Ports.POSTGRES, postgres));
+            await(() -> directory.handle(Ports.POSTGRES).isEmpty());
+            Signals.askToEnd(process, handle);
+            return await(() -> !handle.isAlive()) && awaitComplaint(process);
+        } finally {
+            holds.release(Ports.POSTGRES);
+            Runtime.getRuntime().removeShutdownHook(onCtrlC);
+        }
+    }
+
+    private boolean awaitComplaint(String process) throws InterruptedException {
+        var services =
+                process.equals(Arrangement.HOST) ? directory.arrangement().hosted() : List.of(process);
+        var logs = services.stream()
+                .map(name -> Tail.fromNow(directory.log(name), new LineParser(name, Clock.systemUTC())))
+                .toList();
+        return await(() -> logs.stream()
+                .flatMap(log -> log.newLines().stream())
+                .anyMatch(line -> line.text().contains(WAITING)));
+    }
+
+    private static boolean await(BooleanSupplier condition) throws InterruptedException {
+        var end = Instant.now().plus(PATIENCE);
+        while (!condition.getAsBoolean()) {
+            if (Instant.now().isAfter(end)) {
+                return false;
+            }
+            Thread.sleep(POLL_MS);
+        }
+        return true;
+    }
+}
