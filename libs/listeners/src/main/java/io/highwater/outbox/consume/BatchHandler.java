@@ -111,6 +111,15 @@ final class BatchHandler {
         }
     }
 
+    /// Ends an outage without a message, if the database answers. Returns whether it does.
+    boolean recover() {
+        if (surroundings.probe().databaseIsDown(group)) {
+            return false;
+        }
+        surroundings.outages().up();
+        return true;
+    }
+
     private void handleTogether(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
         var first = records.getFirst();
         var messages = decode(records);

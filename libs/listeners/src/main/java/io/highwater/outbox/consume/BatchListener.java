@@ -20,4 +20,11 @@ record BatchListener(BatchHandler batches, HandlerTimeout timeout, ConsumerLag l
             throw e;
         }
     }
+
+    /// The records that waited for the end of an outage may have gone to another instance, with their partitions.
+    void onIdle(Consumer<?, ?> consumer) {
+        if (lag.isPaused(consumer) && batches.recover()) {
+            lag.goesOn();
+        }
+    }
 }

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Gauges `highwater.consumer.lag` (records of a topic that this process has yet to handle, tagged with group and
@@ -24,7 +25,7 @@ final class ConsumerLag {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private volatile Map<TopicPartition, Long> behindInOutage = Map.of();
-    private volatile boolean paused;
+    private volatile @Nullable Consumer<?, ?> paused;
 
     void register(MessageListenerContainer container, MeterRegistry meters) {
         var group = String.valueOf(container.getGroupId());
@@ -34,27 +35,32 @@ final class ConsumerLag {
                         .tag("group", group)
                         .tag("topic", topic)
                         .register(meters));
-        Gauge.builder("highwater.consumer.paused", () -> paused ? 1 : 0)
+        Gauge.builder("highwater.consumer.paused", () -> paused == null ? 0 : 1)
                 .tag("group", group)
                 .register(meters);
     }
 
     /// @param open records that were read and are not handled
     void pausedBefore(List<? extends ConsumerRecord<?, ?>> open, Consumer<?, ?> consumer) {
-        paused = true;
+        paused = consumer;
         try {
             var behind = new HashMap<>(consumer.endOffsets(consumer.assignment(), PATIENCE));
             behind.replaceAll((partition, end) -> end - consumer.position(partition, PATIENCE));
             open.forEach(record -> behind.merge(
                     new TopicPartition(record.topic(), record.partition()), 1L, (count, one) -> count + one));
             behindInOutage = Map.copyOf(behind);
-        } catch (KafkaException e) { // the broker is down, too; what was measured last stands
+        } catch (KafkaException | IllegalStateException e) {
+            // The broker is down, too, or the partitions are lost. What was measured last stands.
             return;
         }
     }
 
+    boolean isPaused(Consumer<?, ?> consumer) {
+        return consumer.equals(paused);
+    }
+
     void goesOn() {
-        paused = false;
+        paused = null;
         behindInOutage = Map.of();
     }
 

@@ -23,18 +23,22 @@ final class IdlePositions implements ApplicationEventPublisher {
     private static final Duration REPEAT_PERIOD = Duration.ofSeconds(30);
 
     private final @Nullable ApplicationEventPublisher application;
+    private final BatchListener batches;
     private final Map<String, Commit> committed = new ConcurrentHashMap<>();
 
-    private IdlePositions(@Nullable ApplicationEventPublisher application) {
+    private IdlePositions(@Nullable ApplicationEventPublisher application, BatchListener batches) {
+        this.batches = batches;
         this.application = application;
     }
 
     /// @param commitPeriod the container's own commits must be over when it is idle, or they would go back
-    static void commitFor(ConcurrentMessageListenerContainer<?, ?> container, Duration commitPeriod) {
+    /// @param batches is also told of an idle consumer
+    static void commitFor(
+            ConcurrentMessageListenerContainer<?, ?> container, Duration commitPeriod, BatchListener batches) {
         var properties = container.getContainerProperties();
         properties.setPollTimeout(commitPeriod.toMillis());
         properties.setIdleEventInterval(commitPeriod.multipliedBy(2).toMillis());
-        container.setApplicationEventPublisher(new IdlePositions(container.getApplicationEventPublisher()));
+        container.setApplicationEventPublisher(new IdlePositions(container.getApplicationEventPublisher(), batches));
     }
 
     @Override
@@ -44,6 +48,7 @@ final class IdlePositions implements ApplicationEventPublisher {
                 && !idle.isPaused()
                 && idle.getConsumer().paused().isEmpty()) {
             commit(idle.getListenerId(), idle.getConsumer(), idle.getIdleTime() / REPEAT_PERIOD.toMillis());
+            batches.onIdle(idle.getConsumer());
         }
         if (application != null) {
             application.publishEvent(event);
@@ -58,7 +63,8 @@ final class IdlePositions implements ApplicationEventPublisher {
             for (var partition : consumer.assignment()) {
                 positions.put(partition, new OffsetAndMetadata(consumer.position(partition, Duration.ZERO)));
             }
-        } catch (TimeoutException e) { // a position is still being looked up; the next event comes soon
+        } catch (TimeoutException | IllegalStateException e) {
+            // A position is still being looked up, or its partition was just lost. The next event comes soon.
             return;
         }
         var commit = new Commit(positions, period);

@@ -176,7 +176,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setObservationEnabled(false); // Each message is observed, not each batch.
         properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(container.getGroupId() + "-"));
         container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
-        IdlePositions.commitFor(container, COMMIT_PERIOD);
+        IdlePositions.commitFor(container, COMMIT_PERIOD, listener);
         listener.lag().register(container, meters);
         typed.add(container);
         if (container.isAutoStartup()) {

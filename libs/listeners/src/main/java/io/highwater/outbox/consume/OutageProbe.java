@@ -38,7 +38,7 @@ record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe 
     }
 
     /// Writes, because a former primary still answers queries.
-    private boolean databaseIsDown(String group) {
+    boolean databaseIsDown(String group) {
         try {
             transactions.execute(group, "a probe of the database", transaction -> {
                 inbox.accept(group, List.of(UUID.randomUUID().toString()));

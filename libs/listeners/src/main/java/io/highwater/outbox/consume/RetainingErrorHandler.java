@@ -85,7 +85,7 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
         return thrown instanceof KafkaException;
     }
 
-    /// Returns false while the broker does not answer.
+    /// Returns false while the broker does not answer, or if partitions were lost meanwhile.
     private static boolean seekToCommitted(Consumer<?, ?> consumer) {
         try {
             var committed = consumer.committed(consumer.assignment(), LOOK_UP_TIMEOUT);
@@ -98,7 +98,7 @@ final class RetainingErrorHandler extends DefaultErrorHandler {
                 }
             }
             return true;
-        } catch (TimeoutException | WakeupException e) {
+        } catch (TimeoutException | WakeupException | IllegalStateException e) {
             return false;
         }
     }

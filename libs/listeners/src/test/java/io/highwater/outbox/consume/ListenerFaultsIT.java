@@ -10,12 +10,14 @@ import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -37,7 +39,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -66,6 +70,11 @@ class ListenerFaultsIT {
     private static final int KEYS = 12;
     private static final int TASKS_A_ROUND = 50;
     private static final int ATTEMPTS = 2;
+    private static final Map<String, String> CONSUMER = Map.of("group.protocol", "consumer");
+
+    /// An instance that is stopped while it joins holds its group up for a session.
+    private static final Map<String, String> CLASSIC =
+            Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "300");
 
     enum Disturbance {
         RESTART,
@@ -123,6 +132,7 @@ class ListenerFaultsIT {
     private final List<Task> tasks = new ArrayList<>();
     private final Set<Task> seen = ConcurrentHashMap.newKeySet();
     private final AtomicInteger failedBatches = new AtomicInteger();
+    private Map<String, String> protocol = CONSUMER;
     private long recordCount;
 
     @BeforeEach
@@ -148,13 +158,17 @@ class ListenerFaultsIT {
         instances.clear();
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("listener.seeds", 1));
+    static Stream<Arguments> seeds() {
+        return LongStream.rangeClosed(1, Long.getLong("listener.seeds", 1))
+                .boxed()
+                .flatMap(seed -> Stream.of(Arguments.of(seed, CLASSIC), Arguments.of(seed, CONSUMER)));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void eachMessageTakesEffectOnceInTheOrderOfItsKeyOrIsADeadLetter(long seed) throws Exception {
+    void eachMessageTakesEffectOnceInTheOrderOfItsKeyOrIsADeadLetter(long seed, Map<String, String> settings)
+            throws Exception {
+        protocol = settings;
         var random = new Random(seed);
         var disturbances = new ArrayList<>(List.of(Disturbance.values()));
         Collections.shuffle(disturbances, random);
@@ -187,6 +201,28 @@ class ListenerFaultsIT {
                         tasks.stream().filter(task -> !task.kind().takesEffect).toList());
     }
 
+    @Test
+    void anOutageAlsoEndsForTheInstanceThatHasGivenItsRecordsAway(@Autowired MeterRegistry meters) throws Exception {
+        // The assignor sorts static members by their ids, so the second instance takes the first partitions.
+        protocol = Map.of("group.instance.id", "b", "heartbeat.interval.ms", "300");
+        startInstance();
+        var paused = meters.get("highwater.consumer.paused").tag("group", group).gauge();
+        try (var _ = DatabaseOutage.readOnly(database)) {
+            send(List.of(new Task(0, 0, Kind.GOOD)));
+            await().atMost(PATIENCE).until(() -> paused.value() == 1);
+            protocol = Map.of("group.instance.id", "a", "heartbeat.interval.ms", "300");
+            startInstance();
+            await().atMost(PATIENCE)
+                    .until(() -> instances
+                            .getLast()
+                            .getAssignedPartitions()
+                            .contains(new TopicPartition(topics.getFirst(), 0)));
+        }
+
+        await().atMost(PATIENCE).until(() -> paused.value() == 0);
+        awaitAllCommitted();
+    }
+
     /// Every kind is among them.
     private void planTasks(int count, Random random) {
         var kinds = new ArrayList<>(List.of(Kind.values()));
@@ -211,7 +247,13 @@ class ListenerFaultsIT {
             }
             case REBALANCE -> {
                 sendAndAwaitAny(round);
-                instances.get(random.nextInt(2)).enforceRebalance();
+                var instance = instances.get(random.nextInt(2));
+                if (protocol.equals(CLASSIC)) {
+                    instance.enforceRebalance();
+                } else {
+                    instance.stop();
+                    instance.start();
+                }
             }
             case OUTAGE -> {
                 sendAndAwaitAny(round.subList(0, TASKS_A_ROUND / 2));
@@ -264,19 +306,22 @@ class ListenerFaultsIT {
 
     private void startMissing() {
         while (instances.size() < 2) {
-            var instance = containers.createContainer(
-                    group,
-                    Set.copyOf(topics),
-                    (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
-                    (task, _) -> handle((Task) task));
-            instance.setCommonErrorHandler(
-                    DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database")));
-            instance.setBatchInterceptor(new FailureCount(failedBatches));
-            // An instance that is stopped while it joins holds its group up for so long.
-            instance.getContainerProperties().getKafkaConsumerProperties().put("session.timeout.ms", "6000");
-            instance.start();
-            instances.add(instance);
+            startInstance();
         }
+    }
+
+    private void startInstance() {
+        var instance = containers.createContainer(
+                group,
+                Set.copyOf(topics),
+                (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
+                (task, _) -> handle((Task) task));
+        instance.setCommonErrorHandler(
+                DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database")));
+        instance.setBatchInterceptor(new FailureCount(failedBatches));
+        instance.getContainerProperties().getKafkaConsumerProperties().putAll(protocol);
+        instance.start();
+        instances.add(instance);
     }
 
     private record FailureCount(AtomicInteger count) implements BatchInterceptor<byte[], byte[]> {
