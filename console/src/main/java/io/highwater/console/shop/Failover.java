@@ -2,6 +2,7 @@ package io.highwater.console.shop;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.util.List;
 import org.springframework.http.HttpMethod;
@@ -19,14 +20,16 @@ record Failover(Instances instances, String service) implements ClientHttpReques
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
         List<String> addresses = instances.of(service);
-        if (addresses.size() == 1) {
+        if (addresses.size() == 1 && request.getURI().toString().startsWith(addresses.getFirst())) {
             return execution.execute(request, body);
         }
         for (String address : addresses.subList(0, addresses.size() - 1)) {
             try {
                 return execution.execute(sentTo(address, request), body);
             } catch (IOException e) {
-                if (!(e instanceof ConnectException || request.getMethod().equals(HttpMethod.GET))) {
+                if (!(e instanceof ConnectException
+                        || e instanceof NoRouteToHostException
+                        || request.getMethod().equals(HttpMethod.GET))) {
                     throw e;
                 }
             }

@@ -40,7 +40,8 @@ final class Instances {
                 .map(number -> supervised(service + "-" + number))
                 .takeWhile(Optional::isPresent)
                 .flatMap(Optional::stream);
-        return Stream.concat(Stream.of(address), further).toList();
+        return Stream.concat(Stream.of(supervised(service).orElse(address)), further)
+                .toList();
     }
 
     private Optional<String> supervised(String process) {

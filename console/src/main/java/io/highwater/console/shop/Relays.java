@@ -26,7 +26,7 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     @Override
     public Sources sources(Operator operator) {
         var sources = new LinkedHashMap<String, Source>();
-        for (Answer answer : ask(operator)) {
+        for (Answer answer : ask(instances.get(), operator)) {
             answer.sources.forEach((name, source) -> sources.merge(name, source, BinaryOperator.maxBy(IN_CHARGE)));
         }
         return new Sources(sources);
@@ -35,12 +35,24 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     /// The standbys are paused first, or one would take over. Only one instance takes a snapshot.
     @Override
     public void act(Operator operator, String source, Map<String, String> request) {
-        List<Relay> readerLast = ask(operator).stream()
+        List<Relay> all = instances.get();
+        List<Answer> readerLast = ask(all, operator).stream()
                 .sorted(Comparator.comparing(answer -> answer.sources.get(source), Comparator.nullsFirst(IN_CHARGE)))
-                .map(Answer::instance)
                 .toList();
-        var asked = "resnapshot".equals(request.get("action")) ? List.of(readerLast.getLast()) : readerLast;
-        asked.forEach(instance -> instance.act(operator, source, request));
+        if ("resnapshot".equals(request.get("action"))) {
+            Source read = readerLast.getLast().sources.get(source);
+            if (read != null && read.isStandby()) {
+                throw ProblemException.conflict(
+                        "Only standbys of %s answer. Try again when one has taken over.".formatted(source));
+            }
+            readerLast.getLast().instance.act(operator, source, request);
+            return;
+        }
+        readerLast.forEach(answer -> answer.instance.act(operator, source, request));
+        if (readerLast.size() < all.size()) {
+            throw ProblemException.unknownResult(
+                    "Only %s of %s relays have answered.".formatted(readerLast.size(), all.size()));
+        }
     }
 
     @Override
@@ -54,10 +66,10 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     }
 
     /// @throws ProblemException if none answers
-    private List<Answer> ask(Operator operator) {
+    private static List<Answer> ask(List<Relay> all, Operator operator) {
         var answers = new ArrayList<Answer>();
         var problems = new ArrayList<ProblemException>();
-        for (Relay instance : instances.get()) {
+        for (Relay instance : all) {
             try {
                 answers.add(new Answer(instance, instance.sources(operator).sources()));
             } catch (ProblemException e) {
