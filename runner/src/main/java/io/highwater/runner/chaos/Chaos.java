@@ -65,7 +65,7 @@ public final class Chaos {
                 .toList();
         var saboteur = new Saboteur(
                 directory, new Disturbances(processes, withDatabase, seed, duration), text -> say(begin, text));
-        var orders = Thread.ofVirtual().unstarted(() -> order(customers, begin.plus(duration)));
+        var orders = Thread.ofVirtual().unstarted(() -> order(customers, saboteur));
         var failure = new AtomicReference<Throwable>();
         orders.setUncaughtExceptionHandler((_, thrown) -> failure.set(thrown));
         orders.start();
@@ -83,9 +83,9 @@ public final class Chaos {
         return report(customers, saboteur, promises, verdicts);
     }
 
-    private void order(Customers customers, Instant end) {
+    private void order(Customers customers, Saboteur saboteur) {
         try {
-            customers.orderUntil(end, perSecond);
+            customers.orderWhile(_ -> !saboteur.isDone(), perSecond);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Customers of this run only, who order at a steady rate. Each asks under the same idempotency key until there is an
@@ -60,12 +61,17 @@ public final class Customers {
 
     /// Returns when every order is accepted.
     public void orderUntil(Instant end, int perSecond) throws InterruptedException {
+        orderWhile(due -> due.isBefore(end), perSecond);
+    }
+
+    /// The same, as long as the time of the next order is wanted.
+    void orderWhile(Predicate<Instant> wanted, int perSecond) throws InterruptedException {
         var begin = Instant.now();
         var orders = new ArrayList<Future<?>>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var i = 0; ; i++) {
                 var due = begin.plusNanos(i * 1_000_000_000L / perSecond);
-                if (!due.isBefore(end)) {
+                if (!wanted.test(due)) {
                     break;
                 }
                 var early = Duration.between(Instant.now(), due);

@@ -33,7 +33,9 @@ record DatabaseOutage(RunDirectory directory) {
         try {
             holds.hold(Ports.POSTGRES, "chaos has restarted " + process);
             directory.handle(Ports.POSTGRES).ifPresent(postgres -> Signals.askToEnd(Ports.POSTGRES, postgres));
-            await(() -> directory.handle(Ports.POSTGRES).isEmpty());
+            if (!await(() -> directory.handle(Ports.POSTGRES).isEmpty())) {
+                directory.handle(Ports.POSTGRES).ifPresent(ProcessHandle::destroyForcibly);
+            }
             Signals.askToEnd(process, handle);
             return await(() -> !handle.isAlive()) && awaitComplaint(process);
         } finally {

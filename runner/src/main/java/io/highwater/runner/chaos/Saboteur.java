@@ -30,6 +30,7 @@ final class Saboteur {
     private final Map<String, Map<Kind, Integer>> done = new TreeMap<>();
     private final Collection<ProcessHandle> paused = ConcurrentHashMap.newKeySet();
     private final List<Thread> wakers = new ArrayList<>();
+    private volatile boolean isDone;
 
     Saboteur(RunDirectory directory, Disturbances disturbances, Consumer<String> report) {
         this.directory = directory;
@@ -39,19 +40,30 @@ final class Saboteur {
 
     /// Returns at the end, with everything running or on its way to it.
     void disturb(Instant begin, Duration duration) throws InterruptedException {
-        var end = begin.plus(duration);
+        var origin = begin;
         try {
             for (var next = disturbances.next(); next.at().compareTo(duration) < 0; next = disturbances.next()) {
-                sleepUntil(begin.plus(next.at()));
+                sleepUntil(origin.plus(next.at()));
                 disturb(next);
+                if (next.kind() == Kind.OUTAGE) {
+                    // It takes as long as a service needs to start. What became due meanwhile must not come all at
+                    // once.
+                    origin = Instant.now().minus(next.at());
+                }
             }
-            sleepUntil(end);
+            sleepUntil(origin.plus(duration));
         } finally {
+            isDone = true;
             for (var waker : wakers) {
                 waker.join();
             }
             paused.forEach(handle -> Signals.send("CONT", handle));
         }
+    }
+
+    /// For any thread.
+    boolean isDone() {
+        return isDone;
     }
 
     /// How often each disturbance hit each process.

@@ -21,7 +21,7 @@ final class ChaosCommand extends PlatformCommand {
             names = "--seconds",
             paramLabel = "N",
             converter = WholeNumber.Seconds.class,
-            description = "How long it goes on; 600 by default.")
+            description = "How long it goes on, without the time for which it keeps the database down; 600 by default.")
     private int seconds = 600;
 
     @Option(
