@@ -1,6 +1,7 @@
 package io.highwater.runner.move;
 
 import io.highwater.kafka.AccessSettings;
+import io.highwater.runner.platform.Arrangement;
 import io.highwater.runner.platform.Installation;
 import io.highwater.runner.platform.LoneBrokers;
 import io.highwater.runner.platform.Platform;
@@ -119,8 +120,16 @@ public record Move(
     }
 
     private Platform arrive(Ports ports) {
+        new RelayPositions(directory).gather();
         directory.writeHome(target.bootstrapServers());
-        return new Platform(installation, directory, ports.withBootstrapServers(target.bootstrapServers()));
+        Arrangement arrangement = directory.arrangement();
+        if (arrangement.instancesOf(Ports.RELAY).size() > 1) {
+            out.println(
+                    "one relay takes the positions there; once it is healthy, './highwater scale' can add standbys");
+            arrangement = arrangement.scaled(Ports.RELAY, 1);
+        }
+        return new Platform(
+                installation, directory, ports.withBootstrapServers(target.bootstrapServers()), arrangement);
     }
 
     /// The bundled brokers without the platform around them; nothing where the source is an external cluster.

@@ -56,7 +56,8 @@ public record Arrangement(boolean light, Set<String> without, Map<String, Intege
         this(light, without, Map.of());
     }
 
-    Arrangement scaled(String service, int count) {
+    /// The same with so many instances of one service.
+    public Arrangement scaled(String service, int count) {
         var counts = new HashMap<>(scale);
         counts.put(service, count);
         return new Arrangement(light, without, counts);
