@@ -6,11 +6,19 @@ groups:
   - name: processes
     rules:
       - alert: ServiceDown
-        expr: up{job="services"} == 0
+        expr: max by (service) (up{job=~"services|service-names"}) == 0
         for: 30s
         labels: {severity: critical, link: service}
         annotations:
           summary: "{{ $labels.service }} does not answer"
+          look: "docker compose ps; docker compose logs {{ $labels.service }}"
+
+      - alert: InstanceDown
+        expr: up{job="services"} == 0 and on (service) up{job="services"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} at {{ $labels.instance }} does not answer; its other instances go on"
           look: "docker compose ps; docker compose logs {{ $labels.service }}"
 
       # A stopped container loses its name and disappears from the targets. So a broker that was up within the last hour
@@ -74,7 +82,7 @@ groups:
           look: "GET /sagas?state=RUNNING of the saga-orchestrator: its timeline says what it waits for"
 
       - alert: SagaNeedsOperator
-        expr: saga_active{state="NEEDS_OPERATOR"} > 0
+        expr: max without (instance) (saga_active{state="NEEDS_OPERATOR"}) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} orders wait for a person to decide"

@@ -92,3 +92,17 @@ tests:
       - expr: group by (alertname, link) (last_over_time(ALERTS{alertstate="firing"}[5m]))
         eval_time: 5m
         exp_samples: [{labels: '{alertname="ProviderCut", link="provider"}', value: 1}]
+
+  - name: one instance of two hangs, and another service has no container
+    interval: 15s
+    input_series:
+      - {series: 'up{job="services", service="order-service", instance="a"}', values: 0x24}
+      - {series: 'up{job="services", service="order-service", instance="b"}', values: 1x24}
+      - {series: 'up{job="service-names", service="order-service"}', values: 0x24}
+      - {series: 'up{job="service-names", service="payment-service"}', values: 0x24}
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="InstanceDown", service="order-service"}', value: 1}
+          - {labels: '{alertname="ServiceDown", service="payment-service"}', value: 1}

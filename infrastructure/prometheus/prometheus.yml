@@ -6,22 +6,34 @@ global:
 rule_files: [alerts.yml]
 
 scrape_configs:
+  # A service's name has an address for each container that runs.
   - job_name: services
     metrics_path: /actuator/prometheus
-    static_configs:
-      - targets:
-          - order-service:8080
-          - inventory-service:8080
-          - payment-service:8080
-          - saga-orchestrator:8080
-          - notification-service:8080
-          - notification-dead-letter-worker:8080
-          - outbox-relay:8080
-          - order-insights:8080
+    dns_sd_configs:
+      - names: &services
+          - order-service
+          - inventory-service
+          - payment-service
+          - saga-orchestrator
+          - notification-service
+          - notification-dead-letter-worker
+          - outbox-relay
+          - order-insights
+        type: A
+        port: 8080
+        refresh_interval: 5s
     relabel_configs:
-      - source_labels: [__address__]
-        regex: ([^:]+):.*
-        target_label: service
+      - {source_labels: [__meta_dns_name], target_label: service}
+
+  # Only for `up`, because a service without any container has no target above.
+  - job_name: service-names
+    metrics_path: /actuator/prometheus
+    params: {includedNames: [none]}
+    static_configs:
+      - targets: *services
+    relabel_configs:
+      - {source_labels: [__address__], target_label: service}
+      - {source_labels: [service], target_label: __address__, replacement: "$1:8080"}
 
   # Found by their container names. With Apache Kafka as the broker these names do not exist.
   - job_name: broker
