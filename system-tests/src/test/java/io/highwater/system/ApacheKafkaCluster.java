@@ -19,6 +19,8 @@ record ApacheKafkaCluster(ApacheKafka kafka, Map<String, String> login) implemen
             var settings = ApacheKafkaSettings.in(data)
                     .withNodes(nodes)
                     .withProperty("auto.create.topics.enable", "false")
+                    .withProperty("group.consumer.session.timeout.ms", "10000")
+                    .withProperty("group.consumer.min.session.timeout.ms", "10000")
                     .withProperty("min.insync.replicas", nodes > 1 ? "2" : "1");
             return new ApacheKafkaCluster(ApacheKafka.start(settings), Map.of());
         } catch (IOException e) {

@@ -1,0 +1,107 @@
+package io.highwater.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.runner.platform.Instance;
+import io.highwater.runner.platform.Ports;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.GroupType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Two instances of each service, from an empty database on. The first ones share a JVM, to start sooner.
+@Tag("full")
+class InstancesIT {
+    private static final int PORT_OFFSET = 5_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+    private final Platform platform = Platform.stopped(Platform.emptyFolder("instances"), PORT_OFFSET, Map.of());
+
+    @Test
+    void theyShareTheWorkAndKeepEveryPromise() throws Exception {
+        try (platform) {
+            String twoOfEach =
+                    Instance.SERVICES.stream().map(service -> service + "=2").collect(Collectors.joining(","));
+            platform.up("--light", "--brokers=1", "--no-class-archives", "--scale", twoOfEach);
+            assertMigratedOnce();
+            awaitMembers(2);
+            awaitOnMap("up · 2 of 2");
+            pauseAndResumeBothRelays();
+
+            try (var _ = new SteadyOrders(platform)) {
+                run("scale", Ports.PAYMENT, "3");
+                awaitMembers(3);
+                await().atMost(PATIENCE)
+                        .until(() -> platform.log("payment-service-3").contains("captured"));
+                assertThat(run("scale", Ports.PAYMENT, "2")).contains("payment-service-3 has stopped");
+            }
+            assertThat(run("logs", Ports.PAYMENT)).contains(" payment ", " payment2 ", " payment3 ");
+
+            System.out.println(run("chaos", "--seconds", "30", "--seed", "1"));
+
+            new Insights(platform).assertAgreeWithTheOrderDatabase();
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(run("status")).contains("outbox-relay-2").doesNotContain("payment-service-3"));
+        }
+    }
+
+    private void assertMigratedOnce() throws SQLException {
+        for (String database : List.of("orders", "sagas", "inventory", "payments", "notifications")) {
+            assertThat(platform.rows(database, "SELECT script FROM flyway_schema_history"))
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates();
+        }
+        assertThat(platform.log("platform"))
+                .as("no instance failed at its start")
+                .doesNotContain("ended with exit code");
+    }
+
+    private void awaitMembers(int count) {
+        try (var admin = Admin.create(platform.kafka())) {
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> {
+                        var group = admin.describeConsumerGroups(List.of(Ports.PAYMENT))
+                                .all()
+                                .get()
+                                .get(Ports.PAYMENT);
+                        assertThat(group.type()).isEqualTo(GroupType.CONSUMER);
+                        assertThat(group.members())
+                                .hasSize(count)
+                                .noneMatch(member ->
+                                        member.assignment().topicPartitions().isEmpty());
+                    });
+        }
+    }
+
+    /// The map says "paused" only if no relay reads the source or stands by for it.
+    private void pauseAndResumeBothRelays() throws IOException, InterruptedException {
+        platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/pause?reason=test");
+        awaitOnMap(">paused<");
+        platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/resume?reason=test");
+        await().atMost(PATIENCE).untilAsserted(() -> run("status"));
+    }
+
+    private void awaitOnMap(String text) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(platform.ask(Ports.CONSOLE, "GET", "/").body())
+                                .contains(text));
+    }
+
+    private String run(String... arguments) {
+        Platform.Result result = platform.runner(PATIENCE, arguments);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output();
+    }
+}
