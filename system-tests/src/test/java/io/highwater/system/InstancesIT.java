@@ -35,7 +35,7 @@ class InstancesIT {
             awaitOnMap("up · 2 of 2");
             pauseAndResumeBothRelays();
 
-            try (var _ = new SteadyOrders(platform)) {
+            try (var _ = new SteadyOrders(platform, 1)) {
                 run("scale", Ports.PAYMENT, "3");
                 awaitMembers(3);
                 await().atMost(PATIENCE)

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Five orders a second until it is closed. Every fifth is rejected.
+/// Five orders a second, or another number, until it is closed. Every fifth is rejected.
 final class SteadyOrders implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final List<String> placed = new ArrayList<>();
@@ -17,8 +17,12 @@ final class SteadyOrders implements AutoCloseable {
     private final Shop shop;
 
     SteadyOrders(Platform platform) {
+        this(platform, 5);
+    }
+
+    SteadyOrders(Platform platform, int perSecond) {
         shop = Shop.of(platform);
-        thread.scheduleAtFixedRate(this::place, 0, 200, TimeUnit.MILLISECONDS);
+        thread.scheduleAtFixedRate(this::place, 0, 1_000 / perSecond, TimeUnit.MILLISECONDS);
     }
 
     private void place() {
