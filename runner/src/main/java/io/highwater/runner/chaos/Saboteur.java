@@ -46,8 +46,7 @@ final class Saboteur {
                 sleepUntil(origin.plus(next.at()));
                 disturb(next);
                 if (next.kind() == Kind.OUTAGE) {
-                    // It takes as long as a service needs to start. What became due meanwhile must not come all at
-                    // once.
+                    // What became due while the service started must not come all at once.
                     origin = Instant.now().minus(next.at());
                 }
             }

@@ -3,6 +3,7 @@ package io.highwater.runner.platform;
 import io.highwater.runner.platform.ProcessSpec.Kind;
 import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -243,20 +244,13 @@ final class Applications {
         environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));
         environment.put("HIGHWATER_REDIS_HOST", "localhost");
         environment.put("HIGHWATER_REDIS_PORT", String.valueOf(ports.of(Ports.REDIS)));
+        Path data = installation.directory().root();
         environment.put(
                 "HIGHWATER_RELAY_DATA_DIRECTORY",
-                installation
-                        .directory()
-                        .root()
-                        .resolve(instance.numbered("relay"))
-                        .toString());
+                data.resolve(instance.numbered("relay")).toString());
         environment.put(
                 "HIGHWATER_INSIGHTS_STATE_DIRECTORY",
-                installation
-                        .directory()
-                        .root()
-                        .resolve(instance.numbered("insights"))
-                        .toString());
+                data.resolve(instance.numbered("insights")).toString());
         return environment;
     }
 }
