@@ -11,21 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// How the platform's applications run: each in a JVM of its own, or all in one.
 final class Applications {
-    /// In the order of their start: first what an order needs. The relay waits for the migrations of the five services
-    /// before it.
-    static final List<String> NAMES = List.of(
-            Ports.ORDER,
-            Ports.SAGA,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.NOTIFICATION,
-            Ports.RELAY,
-            Ports.INSIGHTS,
-            Ports.DEAD_LETTER_WORKER,
-            Ports.CONSOLE);
+    /// In the order of their start.
+    static final List<String> NAMES =
+            Stream.concat(Instance.SERVICES.stream(), Stream.of(Ports.CONSOLE)).toList();
 
     static final String HEALTH = "/actuator/health";
     private static final String PORT = "SERVER_PORT";

@@ -10,7 +10,8 @@ public record Instance(String service, int number) {
     /// The ports of so many stay below those of a platform with `--port-offset 1000`.
     public static final int MOST = 10;
 
-    /// Those that can have several instances.
+    /// Those that can have several instances, in the order of their start: first what an order needs. The relay waits
+    /// for the migrations of the five services before it.
     public static final List<String> SERVICES = List.of(
             Ports.ORDER,
             Ports.SAGA,
