@@ -36,10 +36,15 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     @Override
     public void act(Operator operator, String source, Map<String, String> request) {
         List<Relay> all = instances.get();
+        boolean isSnapshot = "resnapshot".equals(request.get("action"));
+        if (all.size() == 1 && !isSnapshot) {
+            all.getFirst().act(operator, source, request);
+            return;
+        }
         List<Answer> readerLast = ask(all, operator).stream()
                 .sorted(Comparator.comparing(answer -> answer.sources.get(source), Comparator.nullsFirst(IN_CHARGE)))
                 .toList();
-        if ("resnapshot".equals(request.get("action"))) {
+        if (isSnapshot) {
             Source read = readerLast.getLast().sources.get(source);
             if (read != null && read.isStandby()) {
                 throw ProblemException.conflict(
