@@ -110,6 +110,7 @@ class ArchitectureTest {
                 "quorum",
                 "replication",
                 "coordinator",
+                "share",
                 "group",
                 "transaction",
                 "quota",
@@ -147,7 +148,8 @@ class ArchitectureTest {
                 "message",
                 "metadata",
                 "coordinator",
-                "transaction");
+                "transaction",
+                "share");
     }
 
     @ArchTest
@@ -166,6 +168,7 @@ class ArchitectureTest {
                 "assignor",
                 "classic",
                 "consumer",
+                "share",
                 "");
     }
 

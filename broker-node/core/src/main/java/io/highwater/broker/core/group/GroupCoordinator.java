@@ -1,6 +1,7 @@
 package io.highwater.broker.core.group;
 
 import io.highwater.broker.core.WallClock;
+import io.highwater.broker.core.group.assignor.Partition;
 import io.highwater.broker.core.group.classic.ClassicGroup;
 import io.highwater.broker.core.group.classic.ClassicProtocol;
 import io.highwater.broker.core.group.consumer.ConsumerGroup;
@@ -10,6 +11,11 @@ import io.highwater.broker.core.group.offset.OffsetCommits;
 import io.highwater.broker.core.group.offset.OffsetReads;
 import io.highwater.broker.core.group.offset.OffsetRecords;
 import io.highwater.broker.core.group.offset.OffsetRemovals;
+import io.highwater.broker.core.group.share.ShareGroup;
+import io.highwater.broker.core.group.share.ShareProtocol;
+import io.highwater.broker.core.group.share.ShareSettings;
+import io.highwater.broker.core.group.share.StateChange;
+import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.core.group.state.Topics;
 import io.highwater.broker.core.limit.Budget;
@@ -17,9 +23,11 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
+import io.highwater.broker.protocol.message.AlterShareGroupOffsetsRequest;
 import io.highwater.broker.protocol.message.ConsumerGroupDescribeResponse;
 import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
+import io.highwater.broker.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.highwater.broker.protocol.message.DescribeGroupsResponse.DescribedGroup;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
 import io.highwater.broker.protocol.message.JoinGroupRequest;
@@ -29,6 +37,8 @@ import io.highwater.broker.protocol.message.OffsetCommitRequest;
 import io.highwater.broker.protocol.message.OffsetDeleteRequest;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.highwater.broker.protocol.message.ShareGroupDescribeResponse;
+import io.highwater.broker.protocol.message.ShareGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +67,7 @@ public final class GroupCoordinator {
     private final Timers timers;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
+    private final ShareProtocol share;
     private final OffsetCommits commits;
     private final OffsetRemovals removals;
 
@@ -80,12 +91,25 @@ public final class GroupCoordinator {
         this(settings, consumerSettings, topics, memory, random, WallClock.NEVER_SET);
     }
 
+    /// With the default settings for share groups.
+    public GroupCoordinator(
+            GroupSettings settings,
+            Function<String, ConsumerSettings> consumerSettings,
+            Topics topics,
+            Budget memory,
+            RandomGenerator random,
+            WallClock clock) {
+        this(settings, consumerSettings, _ -> ShareSettings.DEFAULTS, topics, memory, random, clock);
+    }
+
     /// @param consumerSettings those that count for a consumer group now, by its id
+    /// @param shareSettings    the same for a share group
     /// @param memory           for groups, members and offsets; what does not fit is refused
     /// @param random           source of the random part of member ids
     public GroupCoordinator(
             GroupSettings settings,
             Function<String, ConsumerSettings> consumerSettings,
+            Function<String, ShareSettings> shareSettings,
             Topics topics,
             Budget memory,
             RandomGenerator random,
@@ -97,6 +121,7 @@ public final class GroupCoordinator {
         this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
         this.classic = new ClassicProtocol(settings, random, groups, outbox);
         this.consumer = new ConsumerProtocol(consumerSettings, topics, random, groups, outbox, classic);
+        this.share = new ShareProtocol(shareSettings, topics, groups, outbox);
         this.commits = new OffsetCommits(settings, groups, outbox);
         this.removals = new OffsetRemovals(settings, groups, outbox, topics);
     }
@@ -144,6 +169,26 @@ public final class GroupCoordinator {
     public List<GroupEffect> onConsumerGroupHeartbeat(
             ConsumerGroupHeartbeatRequest request, RequestContext context, long nowMs) {
         consumer.onHeartbeat(request, context, nowMs);
+        return effects();
+    }
+
+    /// ShareGroupHeartbeat: answered when the member's records have been written, mostly at once.
+    public List<GroupEffect> onShareGroupHeartbeat(
+            ShareGroupHeartbeatRequest request, RequestContext context, long nowMs) {
+        share.onHeartbeat(request, context, nowMs);
+        return effects();
+    }
+
+    /// AlterShareGroupOffsets: answered when the share coordinators have the offsets.
+    public List<GroupEffect> onAlterShareGroupOffsets(
+            AlterShareGroupOffsetsRequest request, RequestContext context, long nowMs) {
+        share.offsets().alter(request, context, nowMs);
+        return effects();
+    }
+
+    /// DeleteShareGroupOffsets: answered when the share coordinators have dropped the offsets.
+    public List<GroupEffect> onDeleteShareGroupOffsets(DeleteShareGroupOffsetsRequest request, RequestContext context) {
+        share.offsets().delete(request, context);
         return effects();
     }
 
@@ -208,6 +253,16 @@ public final class GroupCoordinator {
         return consumer.describe(groupId);
     }
 
+    /// One share group with its members.
+    public ShareGroupDescribeResponse.DescribedGroup describeShareGroup(String groupId) {
+        return share.describe(groupId);
+    }
+
+    /// The partitions in which a share group has a state; none for any other group.
+    public List<Partition> sharePartitions(String groupId) {
+        return share.partitions(groupId);
+    }
+
     /// The regular expression of a member, if the host should find its topics and call [#onRegexResolved]. That can
     /// take long, and depends on the member's ACLs.
     public Optional<String> regexToResolve(String groupId, String memberId, long nowMs) {
@@ -234,6 +289,17 @@ public final class GroupCoordinator {
         return effects();
     }
 
+    /// What the host must ask of the share coordinators and report by [#onStateChanged]; to be taken after each input.
+    public List<StateChange> takeStateChanges() {
+        return share.takeChanges();
+    }
+
+    /// @param error `NONE` if all of it was done; else any part may have been
+    public List<GroupEffect> onStateChanged(StateChange change, ErrorCode error, long nowMs) {
+        share.onChanged(change, error, nowMs);
+        return effects();
+    }
+
     /// A timer fired. Stale and early firings are ignored.
     public List<GroupEffect> onTimer(GroupTimer timer, long nowMs) {
         if (timers.isDue(timer, nowMs)) {
@@ -244,18 +310,20 @@ public final class GroupCoordinator {
 
     private void due(GroupTimer timer, long nowMs) {
         switch (timer) {
-            case GroupTimer.SessionTimeout(String groupId, String memberId) ->
-                consumerGroup(groupId)
-                        .ifPresentOrElse(
-                                group -> consumer.onTimeout(group, memberId, nowMs),
-                                () -> groups.find(groupId, ClassicGroup.class)
-                                        .ifPresent(group -> classic.onSessionTimeout(group, memberId, nowMs)));
-
+            case GroupTimer.SessionTimeout(String groupId, String memberId) -> {
+                switch (groups.find(groupId).map(Group::kind).orElse(null)) {
+                    case ClassicGroup group -> classic.onSessionTimeout(group, memberId, nowMs);
+                    case ConsumerGroup group -> consumer.onTimeout(group, memberId, nowMs);
+                    case ShareGroup group -> group.remove(memberId);
+                    case null, default -> {}
+                }
+            }
             case GroupTimer.JoinDeadline(String groupId) ->
                 groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onJoinDeadline(group, nowMs));
             case GroupTimer.SyncDeadline(String groupId) ->
                 groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onSyncDeadline(group, nowMs));
             case GroupTimer.OffsetExpiry() -> {
+                share.dropDeletedTopics();
                 removals.expire(outbox.timestampMs(nowMs));
                 timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
             }
@@ -298,7 +366,10 @@ public final class GroupCoordinator {
         switch (record.key()) {
             case OffsetCommitKey key -> OffsetRecords.replay(groups, key, record.value(), record.owner(), producerId);
             case GroupMetadataKey key -> classic.replay(key, record.value(), record.owner());
-            default -> consumer.replay(record.key(), record.value(), record.owner());
+            default -> {
+                consumer.replay(record.key(), record.value(), record.owner());
+                share.replay(record.key(), record.value(), record.owner());
+            }
         }
         groups.settle();
     }
@@ -309,6 +380,7 @@ public final class GroupCoordinator {
         for (var group : groups.all()) {
             group.as(ClassicGroup.class).ifPresent(members -> classic.onLoaded(members, nowMs));
             group.as(ConsumerGroup.class).ifPresent(members -> consumer.onLoaded(members, nowMs));
+            group.as(ShareGroup.class).ifPresent(members -> members.onLoaded(nowMs));
         }
         timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
         return effects();
@@ -319,6 +391,7 @@ public final class GroupCoordinator {
     public List<GroupEffect> onResigned(long nowMs) {
         for (var group : groups.all()) {
             group.as(ClassicGroup.class).ifPresent(members -> classic.dismiss(members, ErrorCode.NOT_COORDINATOR));
+            group.as(ShareGroup.class).ifPresent(ShareGroup::onResigned);
         }
         outbox.failAll(ErrorCode.NOT_COORDINATOR, nowMs);
         groups.clear(ErrorCode.NOT_COORDINATOR, nowMs);

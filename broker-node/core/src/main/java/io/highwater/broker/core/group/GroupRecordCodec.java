@@ -14,6 +14,12 @@ import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.GroupMetadataValue;
 import io.highwater.broker.protocol.coordinator.OffsetCommitKey;
 import io.highwater.broker.protocol.coordinator.OffsetCommitValue;
+import io.highwater.broker.protocol.coordinator.ShareGroupCurrentMemberAssignmentKey;
+import io.highwater.broker.protocol.coordinator.ShareGroupMemberMetadataKey;
+import io.highwater.broker.protocol.coordinator.ShareGroupMetadataKey;
+import io.highwater.broker.protocol.coordinator.ShareGroupStatePartitionMetadataKey;
+import io.highwater.broker.protocol.coordinator.ShareGroupTargetAssignmentMemberKey;
+import io.highwater.broker.protocol.coordinator.ShareGroupTargetAssignmentMetadataKey;
 import io.highwater.broker.protocol.wire.MessageReader;
 import io.highwater.broker.protocol.wire.MessageWriter;
 import io.netty.buffer.ByteBuf;
@@ -48,7 +54,13 @@ public final class GroupRecordCodec {
             ConsumerGroupTargetAssignmentMetadataKey.API_KEY,
             ConsumerGroupTargetAssignmentMemberKey.API_KEY,
             ConsumerGroupCurrentMemberAssignmentKey.API_KEY,
-            ConsumerGroupRegularExpressionKey.API_KEY);
+            ConsumerGroupRegularExpressionKey.API_KEY,
+            ShareGroupMetadataKey.API_KEY,
+            ShareGroupMemberMetadataKey.API_KEY,
+            ShareGroupTargetAssignmentMetadataKey.API_KEY,
+            ShareGroupTargetAssignmentMemberKey.API_KEY,
+            ShareGroupCurrentMemberAssignmentKey.API_KEY,
+            ShareGroupStatePartitionMetadataKey.API_KEY);
 
     private GroupRecordCodec() {}
 
@@ -63,7 +75,7 @@ public final class GroupRecordCodec {
         return value == null ? null : MessageWriter.prefixed(record.valueVersion(), value, record.valueVersion());
     }
 
-    /// Reads a record; nothing when it is of a kind that is not served here: those of share groups and streams groups.
+    /// Reads a record; nothing when it is of a kind that is not served here: those of streams groups.
     ///
     /// @throws io.highwater.broker.protocol.wire.MalformedMessageException when the bytes are damaged
     public static Optional<GroupRecord> read(ByteBuf key, @Nullable ByteBuf value) {

@@ -46,7 +46,7 @@ class GroupRecordCodecTest {
 
     @Test
     void recordsOfOtherKindsAreSkipped() {
-        assertThat(GroupRecordCodec.read(Unpooled.wrappedBuffer(new byte[] {0, 11, 0, 1, 'g'}), null))
+        assertThat(GroupRecordCodec.read(Unpooled.wrappedBuffer(new byte[] {0, 17, 0, 1, 'g'}), null))
                 .isEmpty();
     }
 

@@ -26,9 +26,8 @@ final class KafkaCoordinator {
 
     private KafkaCoordinator() {}
 
-    /// The state, epochs and members of a consumer group, in the words of [#summary].
     @SuppressWarnings("unchecked")
-    static String load(List<GroupRecord> log) {
+    static GroupCoordinatorShard replay(List<GroupRecord> log) {
         var context = new LogContext();
         var shard = new GroupCoordinatorShard.Builder(
                         CONFIG, new GroupConfigManager(CONFIG, ShareGroupConfig.fromProps(Map.of())))
@@ -55,7 +54,13 @@ final class KafkaCoordinator {
                 throw new AssertionError("refused after these types of records (- for a tombstone): " + story, e);
             }
         }
-        var group = loaded.consumerGroupDescribe(List.of(GroupHost.GROUP), Long.MAX_VALUE)
+        return loaded;
+    }
+
+    /// The state, epochs and members of a consumer group, in the words of [#summary].
+    static String load(List<GroupRecord> log) {
+        var group = replay(log)
+                .consumerGroupDescribe(List.of(GroupHost.GROUP), Long.MAX_VALUE)
                 .getFirst();
         return List.of(group.errorCode(), group.groupState(), group.groupEpoch(), group.assignmentEpoch())
                 + group.members().stream()

@@ -35,11 +35,6 @@ public final class ConsumerGroup implements GroupKind {
     /// From this version on OffsetCommit knows member epochs.
     private static final short COMMIT_WITH_EPOCH = 9;
 
-    /// Clients hand this error to the application. With one that may be retried, they would wait in silence.
-    static final Refusal NO_MEMORY = new Refusal(
-            ErrorCode.GROUP_MAX_SIZE_REACHED,
-            "The user's share of the memory for groups is full; see highwater.group.state.max.bytes.");
-
     private final Group group;
     private final Surroundings around;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -138,8 +133,8 @@ public final class ConsumerGroup implements GroupKind {
         }
         // A classic member grows by merely joining again, which must not end it.
         return known.isPresent() && details.isClassic()
-                ? Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, NO_MEMORY.message())
-                : Optional.of(NO_MEMORY);
+                ? Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, Refusal.NO_MEMORY.message())
+                : Optional.of(Refusal.NO_MEMORY);
     }
 
     /// False while it is only a draft of what a group of another kind would become.

@@ -127,7 +127,7 @@ final class Heartbeats {
                 && group.subscriptions().isResolved(details.regex())) {
             group.remove(List.of(member), nowMs);
             migration.downgradeIfAllAreClassic(group, nowMs);
-            return Optional.of(ConsumerGroup.NO_MEMORY);
+            return Optional.of(Refusal.NO_MEMORY);
         }
         var isUnconfirmed = group.membership().mayHaveMissedAssignment(member, claim);
         var response =

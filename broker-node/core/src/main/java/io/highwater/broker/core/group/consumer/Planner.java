@@ -111,18 +111,12 @@ final class Planner {
                 membership.raiseEpoch(topics.hash());
             }
         }
-        if (roster.needsTarget() && isDue(settings, nowMs) && !waitsForRegexes(nowMs)) {
+        if (roster.needsTarget()
+                && membership.isTargetDue(settings.assignmentIntervalMs(), nowMs)
+                && !waitsForRegexes(nowMs)) {
             membership.setTargets(subscriptions.assignor(settings.assignors()).assign(audiences()), nowMs);
             patientSinceMs = NEVER;
         }
-    }
-
-    private boolean isDue(ConsumerSettings settings, long nowMs) {
-        // Negative if the clock was set back, or another coordinator's was ahead.
-        var sinceMs = around.effects().timestampMs(nowMs) - roster.assignedAtMs();
-        return sinceMs >= settings.assignmentIntervalMs()
-                || sinceMs < 0
-                || roster.targets().isEmpty();
     }
 
     private boolean waitsForRegexes(long nowMs) {

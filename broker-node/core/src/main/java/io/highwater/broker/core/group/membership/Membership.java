@@ -140,6 +140,13 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
         group.log().put(records.groupEpoch(roster.epoch(), metadataHash));
     }
 
+    /// Whether the last target is old enough for the next.
+    public boolean isTargetDue(int intervalMs, long nowMs) {
+        // Negative if the clock was set back, or another coordinator's was ahead.
+        var sinceMs = effects.timestampMs(nowMs) - roster.assignedAtMs();
+        return sinceMs >= intervalMs || sinceMs < 0 || roster.targets().isEmpty();
+    }
+
     /// Takes the target for the group's epoch. Only what has changed is written.
     ///
     /// @param targets by member id, for all members
@@ -166,6 +173,15 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
             if (next.state() == Progress.State.UNREVOKED) {
                 demand(member, nowMs);
             }
+        }
+    }
+
+    /// Gives a member its target at once, where several members may hold the same unit.
+    public void grant(Member<D, U> member, Set<U> target, int claimedEpoch) {
+        var next =
+                member.progress.toward(roster.targetEpoch(), target, _ -> true, new Claim<U>(claimedEpoch, Set.of()));
+        if (!next.equals(member.progress)) {
+            setProgress(member, next);
         }
     }
 

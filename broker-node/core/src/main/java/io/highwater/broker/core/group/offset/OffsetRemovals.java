@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Removes offsets and groups: because a tool asks for it, or because they were not used for the retention time.
 public final class OffsetRemovals {
@@ -47,12 +48,14 @@ public final class OffsetRemovals {
         var response = new DeleteGroupsResponse();
         var doomed = new HashSet<String>();
         for (var groupId : request.groupsNames()) {
-            var error = groups.find(groupId).map(OffsetRemovals::checkDelete).orElse(ErrorCode.GROUP_ID_NOT_FOUND);
+            var error = groups.find(groupId)
+                    .map(group -> group.kind().admitDelete())
+                    .orElse(ErrorCode.GROUP_ID_NOT_FOUND);
             var result = new DeletableGroupResult().groupId(groupId).errorCode(error.code());
             response.results().add(result);
             if (error == ErrorCode.NONE) {
                 doomed.add(groupId);
-                delete(groups.find(groupId).orElseThrow(), (outcome, _) -> {
+                delete(groups.find(groupId).orElseThrow(), outcome -> {
                     result.errorCode(outcome.code());
                     doomed.remove(groupId);
                     if (doomed.isEmpty()) {
@@ -66,26 +69,29 @@ public final class OffsetRemovals {
         }
     }
 
-    private static ErrorCode checkDelete(Group group) {
-        if (group.kind().isDead()) {
-            return ErrorCode.COORDINATOR_NOT_AVAILABLE;
-        }
-        return group.kind().isEmpty() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
+    private void delete(Group group, Consumer<ErrorCode> then) {
+        group.kind().dissolve(error -> {
+            if (error == ErrorCode.NONE) {
+                deleteRecords(group, then);
+            } else {
+                then.accept(error);
+            }
+        });
     }
 
-    private void delete(Group group, Completion then) {
+    private void deleteRecords(Group group, Consumer<ErrorCode> then) {
         // Offsets first: a reader of the log never sees offsets of a group that is gone.
         var tombstones =
                 new ArrayList<>(OffsetRecords.tombstones(group, group.offsets().partitions()));
         tombstones.addAll(group.kind().tombstones());
         group.kind().doom();
-        group.log().attempt(tombstones, (error, nowMs) -> {
+        group.log().attempt(tombstones, (error, _) -> {
             if (error == ErrorCode.NONE) {
                 groups.remove(group.id());
             } else {
                 group.kind().revive();
             }
-            then.done(error, nowMs);
+            then.accept(error);
         });
     }
 
@@ -187,7 +193,7 @@ public final class OffsetRemovals {
         var expired = expired(group, nowMs);
         var left = group.offsets().partitions().size() - expired.size();
         if (left == 0 && group.kind().isAbandoned()) {
-            delete(group, (_, _) -> {});
+            delete(group, _ -> {});
         } else if (!expired.isEmpty()) {
             remove(group, expired, (_, _) -> {});
         }

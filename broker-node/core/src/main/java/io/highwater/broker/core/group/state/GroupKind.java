@@ -5,6 +5,7 @@ import io.highwater.broker.protocol.message.ListGroupsResponse;
 import io.highwater.broker.protocol.message.OffsetCommitRequest;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The members of a [Group], by the rules of one protocol. These are the questions that offsets and tools have for
@@ -48,6 +49,19 @@ public interface GroupKind {
 
     /// True when the log has no record of it and nothing would be lost by forgetting it.
     boolean isBlank();
+
+    /// Whether it may be deleted now.
+    default ErrorCode admitDelete() {
+        if (isDead()) {
+            return ErrorCode.COORDINATOR_NOT_AVAILABLE;
+        }
+        return isEmpty() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
+    }
+
+    /// Deletes what it keeps outside of this log. A failure is never reported before this has returned.
+    default void dissolve(Consumer<ErrorCode> then) {
+        then.accept(ErrorCode.NONE);
+    }
 
     /// The tombstones of all its records, in an order that Apache Kafka can replay.
     List<Entry> tombstones();

@@ -1,0 +1,136 @@
+package io.highwater.broker.core.group.share;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.Member;
+import io.highwater.broker.core.group.membership.Progress;
+import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Completion;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.ShareGroupHeartbeatRequest;
+import io.highwater.broker.protocol.message.ShareGroupHeartbeatResponse;
+import java.util.Optional;
+import java.util.Set;
+
+/// Answers ShareGroupHeartbeat, with which a member joins, stays and leaves. The messages are Apache Kafka's.
+record Heartbeats(Surroundings around) {
+    void on(ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        flaw(request)
+                .map(flaw -> new Refusal(ErrorCode.INVALID_REQUEST, flaw))
+                .or(() -> request.memberEpoch() == Progress.JOIN
+                        ? around.withGroupOrNew(
+                                request.groupId(), caller, nowMs, group -> stay(group, request, caller, nowMs))
+                        : around.withGroup(request.groupId(), group -> ofMember(group, request, caller, nowMs)))
+                .ifPresent(refusal -> around.effects()
+                        .reply(caller.token(), refused(refusal.error()).errorMessage(refusal.message())));
+    }
+
+    private static Optional<String> flaw(ShareGroupHeartbeatRequest request) {
+        var topics = request.subscribedTopicNames();
+        var rackId = request.rackId();
+        if (request.memberId().isBlank()) {
+            return Optional.of("MemberId can't be empty.");
+        }
+        if (request.groupId().isBlank()) {
+            return Optional.of("GroupId can't be empty.");
+        }
+        if (rackId != null && rackId.isBlank()) {
+            return Optional.of("RackId can't be empty.");
+        }
+        if (request.memberEpoch() == Progress.JOIN && (topics == null || topics.isEmpty())) {
+            return Optional.of("SubscribedTopicNames must be set in first request.");
+        }
+        return request.memberEpoch() < Progress.LEAVE ? Optional.of("MemberEpoch is invalid.") : Optional.empty();
+    }
+
+    private Optional<Refusal> ofMember(
+            ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        return group.membership().checkIdentity(request.memberId(), null).or(() -> {
+            if (request.memberEpoch() == Progress.LEAVE) {
+                group.remove(request.memberId());
+                var response = new ShareGroupHeartbeatResponse()
+                        .memberId(request.memberId())
+                        .memberEpoch(Progress.LEAVE);
+                group.group().log().afterAll(nowMs, reply(caller, response));
+                return Optional.empty();
+            }
+            var member = group.roster().member(request.memberId()).orElseThrow();
+            return group.membership()
+                    .checkEpoch(member, new Claim<>(request.memberEpoch(), Set.of()))
+                    .or(() -> stay(group, request, caller, nowMs));
+        });
+    }
+
+    private Optional<Refusal> stay(ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        var before =
+                group.roster().member(request.memberId()).map(Member::details).orElse(Subscription.BLANK);
+        var details = before.updated(request, caller);
+        var refusal =
+                details.equals(before) ? Optional.<Refusal>empty() : checkRoom(group, request.memberId(), details);
+        if (refusal.isEmpty()) {
+            var member = group.membership().put(request.memberId(), details);
+            if (!details.topics().equals(before.topics())) {
+                group.planner().raiseEpoch();
+            }
+            var response = advance(group, member, request, nowMs);
+            group.membership().whenWritten(member, nowMs, reply(caller, response));
+        }
+        return refusal;
+    }
+
+    private Optional<Refusal> checkRoom(ShareGroup group, String memberId, Subscription details) {
+        var maxSize = group.settings().maxSize();
+        if (group.roster().member(memberId).isEmpty() && group.roster().size() >= maxSize) {
+            return Refusal.of(
+                    ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    "The share group has reached its maximum capacity of %s members.".formatted(maxSize));
+        }
+        if (group.isEmpty() && group.register().isBusy()) {
+            return Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The group's offsets are being changed.");
+        }
+        if (group.group().log().isFailing()) {
+            group.group().log().retry();
+            return Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator cannot write to its log.");
+        }
+        var growth = group.roster().bytes(memberId, details) + group.planner().growth(details.topics());
+        return around.groups().mayGrow(group.group(), growth) ? Optional.empty() : Optional.of(Refusal.NO_MEMORY);
+    }
+
+    private static ShareGroupHeartbeatResponse advance(
+            ShareGroup group, Member<Subscription, Partition> member, ShareGroupHeartbeatRequest request, long nowMs) {
+        var settings = group.settings();
+        var before = member.progress();
+        group.planner().plan(settings.assignmentIntervalMs(), nowMs);
+        if (group.roster().needsTarget() || !before.hasReached(group.roster().targetEpoch())) {
+            group.membership().grant(member, group.planner().targetOf(member), request.memberEpoch());
+        }
+        group.membership().extendSession(member, settings.sessionTimeoutMs(), nowMs);
+
+        var assigned = member.progress().assigned().keySet();
+        var isWaiting = group.roster().needsTarget() || group.register().isBusy();
+        var response = new ShareGroupHeartbeatResponse()
+                .memberId(member.id())
+                .memberEpoch(member.progress().epoch())
+                .heartbeatIntervalMs(group.membership().pace(member, isWaiting, settings.heartbeatIntervalMs(), nowMs));
+        var mayHaveLostAnswer = request.subscribedTopicNames() != null || request.memberEpoch() != before.epoch();
+        if (mayHaveLostAnswer || !assigned.equals(before.assigned().keySet())) {
+            response.assignment(new ShareGroupHeartbeatResponse.Assignment()
+                    .topicPartitions(Partition.byTopic(
+                            assigned,
+                            (id, indexes) -> new ShareGroupHeartbeatResponse.TopicPartitions()
+                                    .topicId(id)
+                                    .partitions(indexes))));
+        }
+        return response;
+    }
+
+    private Completion reply(Caller caller, ShareGroupHeartbeatResponse response) {
+        return (error, _) ->
+                around.effects().reply(caller.token(), error == ErrorCode.NONE ? response : refused(error));
+    }
+
+    private static ShareGroupHeartbeatResponse refused(ErrorCode error) {
+        return new ShareGroupHeartbeatResponse().errorCode(error.code());
+    }
+}

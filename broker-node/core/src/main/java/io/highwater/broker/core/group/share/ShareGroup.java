@@ -1,0 +1,194 @@
+package io.highwater.broker.core.group.share;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.Membership;
+import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.GroupKind;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.ListGroupsResponse;
+import io.highwater.broker.protocol.message.OffsetCommitRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The members of a share group: a [Membership] in which several members may have the same partition. It has no
+/// committed offsets, and does not expire.
+public final class ShareGroup implements GroupKind {
+    /// What its parts take on the heap while they are empty.
+    private static final int BYTES = 700;
+
+    private static final String TYPE = "share";
+
+    private final Group group;
+    private final Surroundings around;
+    private final Roster<Subscription, Partition> roster;
+    private final Membership<Subscription, Partition> membership;
+    private final PartitionRegister register;
+    private final Planner planner;
+    private boolean isDead;
+
+    ShareGroup(Group group, Surroundings around) {
+        this.group = group;
+        this.around = around;
+        this.roster = new Roster<>(group, (_, _) -> {});
+        this.membership = new Membership<>(group, roster, new ShareRecords(group.id()), around.effects());
+        this.register = new PartitionRegister(group, around);
+        this.planner = new Planner(group, roster, membership, register, around);
+    }
+
+    // ---- its parts
+
+    Group group() {
+        return group;
+    }
+
+    Roster<Subscription, Partition> roster() {
+        return roster;
+    }
+
+    Membership<Subscription, Partition> membership() {
+        return membership;
+    }
+
+    PartitionRegister register() {
+        return register;
+    }
+
+    Planner planner() {
+        return planner;
+    }
+
+    ShareSettings settings() {
+        return around.settings().apply(group.id());
+    }
+
+    String state() {
+        if (isDead) {
+            return "Dead";
+        }
+        return isEmpty() ? "Empty" : "Stable";
+    }
+
+    @Override
+    public ListGroupsResponse.ListedGroup listed() {
+        return new ListGroupsResponse.ListedGroup()
+                .groupId(group.id())
+                .protocolType(TYPE)
+                .groupState(state())
+                .groupType(TYPE);
+    }
+
+    @Override
+    public long bytes() {
+        return BYTES
+                + roster.bytes()
+                + Planner.PARTITION_BYTES * (roster.unitCount() + register.all().size());
+    }
+
+    // ---- events
+
+    /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
+    public void onLoaded(long nowMs) {
+        register.onLoaded();
+        membership.onLoaded();
+        membership.startDeadlines(_ -> settings().sessionTimeoutMs(), nowMs);
+    }
+
+    public void onResigned() {
+        register.onFailed(ErrorCode.NOT_COORDINATOR);
+    }
+
+    /// A member has left or timed out.
+    public void remove(String memberId) {
+        roster.member(memberId).ifPresent(member -> {
+            membership.remove(member);
+            planner.raiseEpoch();
+        });
+    }
+
+    // ---- committed offsets
+
+    @Override
+    public ErrorCode admitCommit(OffsetCommitRequest request, boolean isTransactional, short version, long nowMs) {
+        return ErrorCode.GROUP_ID_NOT_FOUND;
+    }
+
+    /// There are none to find.
+    @Override
+    public ErrorCode admitFetch(@Nullable String memberId, int memberEpoch) {
+        return ErrorCode.NONE;
+    }
+
+    @Override
+    public ErrorCode admitOffsetDelete() {
+        return ErrorCode.GROUP_ID_NOT_FOUND;
+    }
+
+    @Override
+    public boolean isSubscribedTo(String topic) {
+        return !isEmpty();
+    }
+
+    @Override
+    public boolean isAtWork() {
+        return !isEmpty();
+    }
+
+    @Override
+    public OptionalLong retentionBaseMs(long commitTimestampMs) {
+        return OptionalLong.empty();
+    }
+
+    // ---- the end
+
+    @Override
+    public boolean isEmpty() {
+        return roster.size() == 0;
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return false;
+    }
+
+    @Override
+    public boolean isBlank() {
+        return false;
+    }
+
+    @Override
+    public ErrorCode admitDelete() {
+        return isEmpty() && register.isBusy() ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : GroupKind.super.admitDelete();
+    }
+
+    @Override
+    public void dissolve(Consumer<ErrorCode> then) {
+        register.change(new StateChange(group.id(), roster.epoch(), Map.of(), List.copyOf(register.all())), then);
+    }
+
+    @Override
+    public List<Entry> tombstones() {
+        return Stream.concat(membership.tombstones().stream(), new ShareRecords(group.id()).groupTombstones())
+                .toList();
+    }
+
+    @Override
+    public void doom() {
+        isDead = true;
+    }
+
+    @Override
+    public void revive() {
+        isDead = false;
+    }
+
+    @Override
+    public boolean isDead() {
+        return isDead;
+    }
+}
