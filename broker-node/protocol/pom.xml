@@ -124,6 +124,12 @@
                   <version>${kafka.spec.version}</version>
                   <outputDirectory>${project.build.directory}/specifications/transactions</outputDirectory>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-share-coordinator</artifactId>
+                  <version>${kafka.spec.version}</version>
+                  <outputDirectory>${project.build.directory}/specifications/shares</outputDirectory>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -154,6 +160,7 @@
                 <argument>${project.build.directory}/specifications/metadata/common/metadata</argument>
                 <argument>${project.build.directory}/specifications/groups/common/message</argument>
                 <argument>${project.build.directory}/specifications/transactions/common/message</argument>
+                <argument>${project.build.directory}/specifications/shares/common/message</argument>
               </arguments>
             </configuration>
           </execution>

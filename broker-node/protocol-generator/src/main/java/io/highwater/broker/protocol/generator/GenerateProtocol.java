@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Generates all messages: `GenerateProtocol <output> <clients> <metadata> <groups> <transactions>`. All arguments are
-/// folders; the last four hold the specifications of the Kafka modules of these names.
+/// Generates all messages: `GenerateProtocol <output> <clients> <metadata> <groups> <transactions> <shares>`. All
+/// arguments are folders; the last five hold the specifications of the Kafka modules of these names.
 public final class GenerateProtocol {
     private static final String ROOT = "io.highwater.broker.protocol";
     private static final String MESSAGES = ROOT + ".message";
     private static final String METADATA = ROOT + ".metadata";
     private static final String GROUPS = ROOT + ".coordinator";
     private static final String TRANSACTIONS = ROOT + ".transaction";
+    private static final String SHARES = ROOT + ".share";
 
     private final Output output;
 
@@ -20,8 +21,9 @@ public final class GenerateProtocol {
     }
 
     public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 5) {
-            throw new IllegalArgumentException("Usage: GenerateProtocol output clients metadata groups transactions");
+        if (arguments.length != 6) {
+            throw new IllegalArgumentException(
+                    "Usage: GenerateProtocol output clients metadata groups transactions shares");
         }
         var output = new Output(Path.of(arguments[0]));
         var generate = new GenerateProtocol(output);
@@ -29,6 +31,7 @@ public final class GenerateProtocol {
         generate.metadata(SpecReader.readFolder(Path.of(arguments[2])));
         generate.groups(SpecReader.readFolder(Path.of(arguments[3])));
         generate.classes(TRANSACTIONS, SpecReader.readFolder(Path.of(arguments[4])));
+        generate.classes(SHARES, SpecReader.readFolder(Path.of(arguments[5])));
         output.deleteOthers();
     }
 

@@ -1,0 +1,42 @@
+package io.highwater.broker.core.share;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// What a member says about consecutive offsets.
+///
+/// @param lastOffset inclusive
+/// @param types      one of the constants here for all offsets, or one for each
+public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> types) {
+    /// There is no record at the offset.
+    public static final byte GAP = 0;
+
+    public static final byte ACCEPT = 1;
+    public static final byte RELEASE = 2;
+    public static final byte REJECT = 3;
+    /// The member needs more time (KIP-1222).
+    public static final byte RENEW = 4;
+
+    /// Whether those of one partition ascend, do not overlap and have known types.
+    public static boolean areWellFormed(List<Acknowledgement> all, boolean mayRenew) {
+        long before = -1;
+        for (var one : all) {
+            var isCounted = one.types.size() == 1 || one.types.size() - 1 == one.lastOffset - one.firstOffset;
+            var areKnown = one.types.stream().allMatch(type -> type >= GAP && type <= (mayRenew ? RENEW : REJECT));
+            if (one.firstOffset <= before || one.lastOffset < one.firstOffset || !isCounted || !areKnown) {
+                return false;
+            }
+            before = one.lastOffset;
+        }
+        return true;
+    }
+
+    /// The same with one type each.
+    Stream<Acknowledgement> split() {
+        return types.size() == 1
+                ? Stream.of(this)
+                : IntStream.range(0, types.size())
+                        .mapToObj(i -> new Acknowledgement(firstOffset + i, firstOffset + i, List.of(types.get(i))));
+    }
+}

@@ -1,0 +1,208 @@
+package io.highwater.broker.core.share;
+
+import io.highwater.broker.core.share.state.ShareState;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.ShareFetchResponse.AcquiredRecords;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Hands the records of one partition to the members of one share group, each to one member at a time.
+///
+/// Every change takes effect at once and is never undone. The host stores it ([#takeChange]) before it confirms an
+/// acknowledgement. Locks and pauses are not stored: under another leader those records are available.
+///
+/// Ranges of offsets exclude their end. Thread-safety: none; owned by the partition's shard.
+public final class SharePartition {
+    /// In place of an offset or a time: there is none.
+    public static final long NONE = Delivery.NEVER;
+
+    /// What an unfinished record takes on the heap when it has a run of its own.
+    public static final int RECORD_BYTES = 130;
+
+    private final int stateEpoch;
+    private final int leaderEpoch;
+    private final Supplier<DeliverySettings> settings;
+    private final Window window;
+
+    /// @param stored   with a start offset, and the epoch of this leader
+    /// @param settings those that count now
+    public SharePartition(ShareState stored, Supplier<DeliverySettings> settings) {
+        this.stateEpoch = stored.stateEpoch();
+        this.leaderEpoch = stored.leaderEpoch();
+        this.settings = settings;
+        this.window = new Window(stored.startOffset());
+        for (var batch : stored.batches()) {
+            window.update(batch.firstOffset(), batch.lastOffset() + 1, _ -> Delivery.of(batch, settings.get()));
+        }
+        window.takeChanges();
+    }
+
+    /// All records before it are finished.
+    public long startOffset() {
+        return window.start();
+    }
+
+    /// The most that it can take on the heap before it delivers new records, in bytes.
+    public long bytes() {
+        return RECORD_BYTES
+                * window.runs()
+                        .mapToLong(run -> run.delivery().isFinished() ? 1 : Math.min(run.size(), maxSpan()))
+                        .sum();
+    }
+
+    // ---- acquiring
+
+    /// Where the host reads the log for the next fetch; [#NONE] while nothing can be acquired.
+    ///
+    /// @param room for how many records that were never delivered the host has memory
+    public long nextOffset(int room) {
+        return window.runs()
+                .filter(run -> run.delivery().isAvailable())
+                .mapToLong(Window.Run::from)
+                .findFirst()
+                .orElse(room > 0 && isInReach(window.end()) ? window.end() : NONE);
+    }
+
+    /// Whether a batch that begins there may be delivered now.
+    public boolean isInReach(long offset) {
+        return offset < window.end() || offset - window.start() < settings.get().maxLocks();
+    }
+
+    /// Behind the newest record that was delivered.
+    public long endOffset() {
+        return window.end();
+    }
+
+    /// Locks the available records of one batch, as far as the demand goes.
+    ///
+    /// @param acquired gets their ranges, behind those of earlier batches
+    /// @return whether there were any
+    public boolean acquire(long from, long to, Demand demand, List<AcquiredRecords> acquired, long nowMs) {
+        var rules = settings.get();
+        var hasAcquired = false;
+        for (var run : window.slice(from, Math.min(to, Math.max(window.end(), window.start() + maxSpan())))) {
+            var count = run.delivery().isAvailable()
+                    ? demand.take((int) run.size(), run.delivery().count(), rules)
+                    : 0;
+            if (count > 0) {
+                var locked = run.delivery().acquired(demand.session(), nowMs + rules.lockMs());
+                window.update(run.from(), run.from() + count, _ -> locked);
+                add(acquired, run.from(), run.from() + count - 1, locked.count());
+                hasAcquired = true;
+            }
+        }
+        return hasAcquired;
+    }
+
+    /// A batch that begins within the limit of locks is delivered whole, unless it is huge.
+    private long maxSpan() {
+        return 2L * settings.get().maxLocks();
+    }
+
+    private static void add(List<AcquiredRecords> acquired, long first, long last, short count) {
+        if (!acquired.isEmpty()
+                && acquired.getLast().lastOffset() + 1 == first
+                && acquired.getLast().deliveryCount() == count) {
+            acquired.getLast().lastOffset(last);
+        } else {
+            acquired.add(
+                    new AcquiredRecords().firstOffset(first).lastOffset(last).deliveryCount(count));
+        }
+    }
+
+    /// The log has nothing to deliver there: the records are deleted, compacted away, aborted, or markers. Those that a
+    /// member still holds can be acknowledged.
+    public void skip(long from, long to) {
+        window.update(from, to, delivery -> delivery.isAvailable() ? delivery.archived() : delivery);
+    }
+
+    // ---- giving back
+
+    /// Takes all of the acknowledgements or none. Offsets before the start offset are passed over.
+    ///
+    /// @param all see [Acknowledgement#areWellFormed]
+    public ErrorCode acknowledge(long session, List<Acknowledgement> all, long nowMs) {
+        var rules = settings.get();
+        for (var one : all) {
+            if (one.lastOffset() >= window.end()) {
+                return window.start() == window.end() ? ErrorCode.INVALID_RECORD_STATE : ErrorCode.INVALID_REQUEST;
+            }
+            var isHeld = window.slice(one.firstOffset(), one.lastOffset() + 1).stream()
+                    .allMatch(run -> run.delivery().isHeldBy(session));
+            if (!isHeld || (!rules.mayRenew() && one.types().contains(Acknowledgement.RENEW))) {
+                return ErrorCode.INVALID_RECORD_STATE;
+            }
+        }
+        all.stream()
+                .flatMap(Acknowledgement::split)
+                .forEachOrdered(one -> window.update(
+                        one.firstOffset(),
+                        one.lastOffset() + 1,
+                        delivery -> delivery.acknowledged(one.types().getFirst(), rules, nowMs)));
+        return ErrorCode.NONE;
+    }
+
+    /// A session has ended, and its locks with it.
+    public void release(long session) {
+        unlock(delivery -> delivery.isHeldBy(session));
+    }
+
+    /// When [#expire] has something to do next, or [#NONE].
+    public long nextDueMs() {
+        return window.runs().mapToLong(run -> run.delivery().dueMs()).min().orElse(NONE);
+    }
+
+    /// Ends the locks and pauses whose time is up.
+    public void expire(long nowMs) {
+        unlock(delivery -> delivery.dueMs() <= nowMs);
+    }
+
+    private void unlock(Predicate<Delivery> which) {
+        window.update(
+                window.start(),
+                window.end(),
+                delivery -> which.test(delivery) ? delivery.unlocked(settings.get()) : delivery);
+    }
+
+    // ---- dead letters
+
+    /// The records that wait for their dead letters, in order.
+    public Stream<DeadLetter> deadLetters() {
+        return window.runs()
+                .filter(run -> run.delivery().awaitsDeadLetter())
+                .flatMap(run -> LongStream.range(run.from(), run.to())
+                        .mapToObj(offset -> new DeadLetter(
+                                offset, run.delivery().count(), run.delivery().status() == Delivery.Status.REJECTED)));
+    }
+
+    /// One of [#deadLetters] is safely in its topic.
+    public void archive(DeadLetter written) {
+        window.update(written.offset(), written.offset() + 1, Delivery::archived);
+    }
+
+    // ---- storing
+
+    /// Whether there is something for [#takeChange].
+    public boolean hasChanged() {
+        return window.hasChanged();
+    }
+
+    /// What has changed since the last call.
+    public ShareState takeChange() {
+        return new ShareState(
+                stateEpoch,
+                leaderEpoch,
+                window.start(),
+                Math.clamp(window.finished(), 0, Integer.MAX_VALUE),
+                window.takeChanges());
+    }
+
+    /// Makes the next change the whole state: after a write that has failed, or to find out whether the stored state is
+    /// still this one.
+    public void storeAgain() {
+        window.markChanged(window.start(), window.end());
+    }
+}

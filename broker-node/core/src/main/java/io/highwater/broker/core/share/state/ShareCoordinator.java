@@ -1,0 +1,150 @@
+package io.highwater.broker.core.share.state;
+
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The states in one partition of `__share_group_state`. They are always what the records of the local log add up to:
+/// [#decide] changes nothing, and the host calls [#replay] for what it has appended.
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class ShareCoordinator {
+    /// What a state takes on the heap without its batches and its group's id.
+    private static final int STATE_BYTES = 250;
+
+    private static final int BATCH_BYTES = 36;
+    /// So many batches are stored even when the memory is full, so that a sound group goes on.
+    private static final int FREE_BATCHES = 16;
+
+    private final Map<SharePartitionKey, Stored> states = new LinkedHashMap<>();
+    private final Budget memory;
+
+    private record Stored(int snapshotEpoch, ShareState state) {}
+
+    /// The result may be told when the log, with the record, is committed.
+    public record Decision(StateResult result, Optional<StateRecord> record) {}
+
+    public ShareCoordinator(Budget memory) {
+        this.memory = memory;
+    }
+
+    public Decision decide(SharePartitionKey key, StateRequest request) {
+        var stored = states.get(key);
+        return switch (request) {
+            case StateRequest.Initialize(int epoch, long startOffset) ->
+                initialize(key, stored, ShareState.initial(epoch, startOffset));
+            case StateRequest.Read(int leaderEpoch) ->
+                stored == null ? answer(ErrorCode.INVALID_REQUEST) : read(key, stored, leaderEpoch);
+            case StateRequest.Write(var change) ->
+                stored == null ? answer(ErrorCode.INVALID_REQUEST) : write(key, stored, change);
+            case StateRequest.Delete() -> append(new StateRecord(key, true, 0, null), ShareState.NONE);
+            case StateRequest.Summarize() ->
+                new Decision(
+                        new StateResult(ErrorCode.NONE, stored == null ? ShareState.NONE : stored.state),
+                        Optional.empty());
+        };
+    }
+
+    /// The same epoch again is a repetition, and must not undo what was consumed since the first.
+    private Decision initialize(SharePartitionKey key, @Nullable Stored stored, ShareState initial) {
+        if (stored == null) {
+            return memory.admits(Budget.ANONYMOUS, bytes(key, initial))
+                    ? append(new StateRecord(key, true, 0, initial), initial)
+                    : answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        }
+        if (initial.stateEpoch() < stored.state.stateEpoch()) {
+            return answer(ErrorCode.FENCED_STATE_EPOCH);
+        }
+        return initial.stateEpoch() == stored.state.stateEpoch()
+                ? answer(ErrorCode.NONE)
+                : append(new StateRecord(key, true, stored.snapshotEpoch + 1, initial), initial);
+    }
+
+    /// Always with a record: a coordinator that was replaced cannot commit it, and so tells no old state.
+    private static Decision read(SharePartitionKey key, Stored stored, int leaderEpoch) {
+        var state = stored.state;
+        if (leaderEpoch != ShareState.UNKNOWN && leaderEpoch < state.leaderEpoch()) {
+            return answer(ErrorCode.FENCED_LEADER_EPOCH);
+        }
+        var change =
+                new ShareState(state.stateEpoch(), leaderEpoch, state.startOffset(), state.finishedCount(), List.of());
+        return append(new StateRecord(key, false, stored.snapshotEpoch, change), state.with(change));
+    }
+
+    private Decision write(SharePartitionKey key, Stored stored, ShareState change) {
+        var before = stored.state;
+        if (change.leaderEpoch() < before.leaderEpoch()) {
+            return answer(ErrorCode.FENCED_LEADER_EPOCH);
+        }
+        // A group that was deleted and made anew may have the same epoch again, but no leader has read its state.
+        if (change.stateEpoch() != before.stateEpoch() || before.leaderEpoch() == ShareState.UNKNOWN) {
+            return answer(ErrorCode.FENCED_STATE_EPOCH);
+        }
+        var after = before.with(change);
+        if (after.equals(before)) {
+            return answer(ErrorCode.NONE);
+        }
+        if (after.batches().size() > FREE_BATCHES
+                && !memory.admits(Budget.ANONYMOUS, bytes(key, after) - bytes(key, before))) {
+            return answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        }
+        var update = new ShareState(
+                after.stateEpoch(), after.leaderEpoch(), after.startOffset(), after.finishedCount(), change.batches());
+        return append(new StateRecord(key, false, stored.snapshotEpoch, update), after);
+    }
+
+    private static Decision answer(ErrorCode error) {
+        return new Decision(StateResult.of(error), Optional.empty());
+    }
+
+    private static Decision append(StateRecord record, ShareState after) {
+        return new Decision(new StateResult(ErrorCode.NONE, after), Optional.of(record));
+    }
+
+    /// Folds one record, in the order of the log. An update whose snapshot was pruned is followed by another snapshot.
+    public void replay(StateRecord record) {
+        var state = record.state();
+        var stored = states.get(record.key());
+        if (state == null) {
+            put(record.key(), null);
+        } else if (record.isSnapshot()) {
+            put(record.key(), new Stored(record.snapshotEpoch(), state));
+        } else if (stored != null) {
+            put(record.key(), new Stored(stored.snapshotEpoch, stored.state.with(state)));
+        }
+    }
+
+    /// Records that make all earlier ones needless.
+    public List<StateRecord> snapshots() {
+        return states.entrySet().stream()
+                .map(one -> new StateRecord(one.getKey(), true, one.getValue().snapshotEpoch + 1, one.getValue().state))
+                .toList();
+    }
+
+    /// How many share partitions have a state here.
+    public int size() {
+        return states.size();
+    }
+
+    /// Forgets everything, and gives the memory back.
+    public void clear() {
+        List.copyOf(states.keySet()).forEach(key -> put(key, null));
+    }
+
+    private void put(SharePartitionKey key, @Nullable Stored after) {
+        var before = after == null ? states.remove(key) : states.put(key, after);
+        memory.add(
+                Budget.ANONYMOUS,
+                (after == null ? 0 : bytes(key, after.state)) - (before == null ? 0 : bytes(key, before.state)));
+    }
+
+    private static long bytes(SharePartitionKey key, ShareState state) {
+        return STATE_BYTES
+                + 2L * key.groupId().length()
+                + (long) BATCH_BYTES * state.batches().size();
+    }
+}

@@ -1,0 +1,36 @@
+package io.highwater.broker.core.share.state;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What is stored about a share partition, or a change of that.
+///
+/// @param stateEpoch    the group's epoch when the state was initialized
+/// @param leaderEpoch   of the leader that has read it last, or [#UNKNOWN]
+/// @param startOffset   all records before it are finished; [#UNKNOWN] until a leader has decided
+/// @param finishedCount how many records from there on are finished, or [#UNKNOWN]
+public record ShareState(
+        int stateEpoch, int leaderEpoch, long startOffset, int finishedCount, List<StateBatch> batches) {
+    public static final int UNKNOWN = -1;
+    public static final ShareState NONE = initial(0, UNKNOWN);
+
+    public static ShareState initial(int stateEpoch, long startOffset) {
+        return new ShareState(stateEpoch, UNKNOWN, startOffset, startOffset < 0 ? UNKNOWN : 0, List.of());
+    }
+
+    /// How many offsets before `endOffset` are not finished, or [#UNKNOWN] (KIP-1226).
+    public long lag(long endOffset) {
+        return startOffset < 0 || finishedCount < 0 ? UNKNOWN : Math.max(0, endOffset - startOffset - finishedCount);
+    }
+
+    /// The start offset never goes back, so a change that comes late does no harm.
+    ShareState with(ShareState change) {
+        var start = Math.max(startOffset, change.startOffset);
+        return new ShareState(
+                stateEpoch,
+                Math.max(leaderEpoch, change.leaderEpoch),
+                start,
+                change.startOffset == start ? change.finishedCount : finishedCount,
+                StateBatch.merge(Stream.concat(batches.stream(), change.batches.stream()), start));
+    }
+}
