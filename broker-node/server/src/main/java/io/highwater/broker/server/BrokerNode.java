@@ -17,6 +17,7 @@ import io.highwater.broker.server.api.security.GuardedHandler;
 import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.gauges.QuorumGauges;
+import io.highwater.broker.server.gauges.ShareGauges;
 import io.highwater.broker.server.gauges.TransactionGauges;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
@@ -58,6 +59,7 @@ import io.highwater.broker.server.runtime.replication.ReplicationSetup;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.runtime.share.ShareGroups;
 import io.highwater.broker.server.runtime.storage.ReportingDisk;
 import io.highwater.broker.server.runtime.storage.Storage;
 import io.highwater.broker.server.runtime.transaction.Enlistments;
@@ -266,9 +268,17 @@ public final class BrokerNode implements AutoCloseable {
         var decisions = new ReplicaDecisions(host, controller);
         var producerIds = new ProducerIds(node.shards().first(), host, controller, nodeId, member::brokerEpoch);
         Transactions transactions = transactions(producerIds);
+        var creation = new TopicCreation(
+                host,
+                controller,
+                node.metadata(),
+                config.get(Settings.AUTO_CREATE_TOPICS),
+                settings.internalTopics(),
+                settings::ordinaryTopic);
+        serveShareGroups(creation);
         LocalPartitions local =
                 local(transactions, replication(registration.request().incarnationId(), member, decisions));
-        serve(host, duties, controller, producerIds, transactions, local.moves());
+        serve(host, duties, controller, creation, producerIds, transactions, local.moves());
         new QuorumGauges(host, node.metadata()).register(registry);
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
         join(host, local, registration, member, open);
@@ -305,6 +315,20 @@ public final class BrokerNode implements AutoCloseable {
                 producerIds::next,
                 new TransactionMetrics(registry),
                 node.limits());
+    }
+
+    private void serveShareGroups(TopicCreation creation) {
+        var setup = new ShareGroups.Setup(
+                nodeId,
+                node.shards(),
+                world.background(),
+                node.metadata(),
+                node.partitions(),
+                world.peers(),
+                creation::ofBroker,
+                node.limits());
+        node.groups().serve(ShareGroups.of(setup, live, settings.shareStateTopic()));
+        registry.families(new ShareGauges(node)::read);
     }
 
     private LocalPartitions local(Transactions transactions, ReplicationSetup replication) {
@@ -431,16 +455,10 @@ public final class BrokerNode implements AutoCloseable {
             ControllerHost host,
             ControllerDuties duties,
             Controller controller,
+            TopicCreation creation,
             ProducerIds producerIds,
             Transactions transactions,
             DirectoryMoves moves) {
-        var creation = new TopicCreation(
-                host,
-                controller,
-                node.metadata(),
-                config.get(Settings.AUTO_CREATE_TOPICS),
-                settings.internalTopics(),
-                settings::ordinaryTopic);
         gate.hearNodes(dispatcher(new Apis(
                 node,
                 storage,

@@ -63,7 +63,7 @@ class HostileClusterIT {
 
     /// They wait for other clients or get no answer.
     private static final Set<ApiKeys> WAITING =
-            EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
+            EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
 
     /// For classes, and for the topics that the run creates.
     private static final long MARGIN_BYTES = 12 * 1024 * 1024;

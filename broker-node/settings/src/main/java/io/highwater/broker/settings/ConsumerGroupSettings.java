@@ -70,8 +70,8 @@ interface ConsumerGroupSettings {
             .withoutEffect("the coordinator runs on the shards")
             .is("Whether assignments are computed aside."));
 
-    /// The settings of a group whose range the broker's configuration gives.
-    List<Bounded> BOUNDED_BY_BROKER = List.of(
+    /// The settings of a consumer group whose range the broker's configuration gives.
+    List<Bounded> CONSUMER_BOUNDS = List.of(
             new Bounded(CONSUMER_SESSION_TIMEOUT_MS, CONSUMER_MIN_SESSION_TIMEOUT_MS, CONSUMER_MAX_SESSION_TIMEOUT_MS),
             new Bounded(
                     CONSUMER_HEARTBEAT_INTERVAL_MS,

@@ -43,8 +43,8 @@ interface GroupSettings {
     Setting<List<String>> GROUP_PROTOCOLS = GROUPS.list(
                     "group.coordinator.rebalance.protocols", "classic,consumer,streams")
             .among("consumer", "classic", "share", "streams")
-            .is("Group protocols that are served. The classic one always is; share and streams are not part of"
-                    + " this version.");
+            .is("Group protocols that are served. The classic one always is, share groups depend on the feature"
+                    + " share.version alone, and streams is not part of this version.");
 
     List<Setting<?>> GROUPS_UNSUPPORTED = List.of(
             GROUPS.integer("offsets.load.buffer.size", 5_242_880)

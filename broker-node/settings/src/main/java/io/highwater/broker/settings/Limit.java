@@ -70,6 +70,7 @@ sealed interface Limit {
     enum Form implements Limit {
         THROTTLED_REPLICAS("*, or a list of partition:broker pairs such as 0:1,1:2"),
         OFFSET_RESET("latest, earliest, or by_duration: and a duration like PT1H"),
+        NOT_INTERNAL("a name that does not start with __"),
         CLIENT_MATCH("a list of attribute=regular expression, with the attributes client_id, client_instance_id,"
                 + " client_software_name, client_software_version, client_source_address, client_source_port");
 
@@ -98,6 +99,7 @@ sealed interface Limit {
             return switch (this) {
                 case THROTTLED_REPLICAS -> value.equals("*") || allAre(value, Form::isReplica);
                 case OFFSET_RESET -> isOffsetReset(value);
+                case NOT_INTERNAL -> !value.startsWith("__");
                 case CLIENT_MATCH -> allAre(value, Form::isClientMatch);
             };
         }

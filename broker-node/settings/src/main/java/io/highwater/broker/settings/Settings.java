@@ -2,6 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Every setting, as `Settings.NODE_ID`. The entries stand in the files that this class brings together, one for each
 /// subject. A new setting is one more entry there.
@@ -17,10 +18,15 @@ public final class Settings
                 ProducerSettings,
                 GroupSettings,
                 ConsumerGroupSettings,
+                ShareGroupSettings,
                 LaterGroupSettings,
                 MetricsSettings,
                 TieredStorageSettings,
                 SecuritySettings {
+    /// The settings of a group whose range the broker's configuration gives.
+    public static final List<Bounded> BOUNDED_BY_BROKER =
+            Stream.concat(CONSUMER_BOUNDS.stream(), SHARE_BOUNDS.stream()).toList();
+
     private static final List<Section> SECTIONS = List.of(
             NODE,
             QUORUM,
@@ -46,6 +52,7 @@ public final class Settings
             SHARE_GROUPS,
             SHARE_PROTOCOL,
             DEAD_LETTERS,
+            SHARE_TUNING,
             STREAMS_GROUPS,
             STREAMS_PROTOCOL,
             METRICS,

@@ -37,6 +37,7 @@ class KafkaOracleTest {
             entry("controller.listener.names", ALONE),
             entry("offsets.topic.replication.factor", ALONE),
             entry("transaction.state.log.replication.factor", ALONE),
+            entry("share.coordinator.state.topic.replication.factor", ALONE),
             entry("group.initial.rebalance.delay.ms", ALONE),
             entry("group.max.size", "clients cannot make a group grow for ever"),
             entry("log.dir", "the folder is beside the program, where data outlives a restart of the machine"),
@@ -128,6 +129,7 @@ class KafkaOracleTest {
                 .hasSize(LogConfig.configDefCopy().configKeys().size() + 1)
                 .contains("flush.mode");
         assertThat(Settings.ofGroups().names())
+                .filteredOn(name -> !name.startsWith("highwater."))
                 .hasSize(published(GroupConfig.CONFIG_DEF).size());
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -23,6 +24,9 @@ public final class Features {
 
     /// Whether consumers may use the protocol in which the broker assigns partitions (KIP-848).
     public static final String GROUPS = "group.version";
+
+    /// Whether there are share groups (1, KIP-932), and dead letters for them (2, KIP-1191).
+    public static final String SHARES = "share.version";
 
     /// From this level on, the metadata has eligible replicas: Apache Kafka 4.0-IV1.
     static final short WITH_ELIGIBLE_REPLICAS = 23;
@@ -43,6 +47,8 @@ public final class Features {
             new SupportedLevels((short) 0, (short) 1),
             GROUPS,
             new SupportedLevels((short) 0, (short) 1),
+            SHARES,
+            new SupportedLevels((short) 0, (short) 2),
             TRANSACTIONS,
             new SupportedLevels((short) 0, (short) 2)));
 
@@ -77,6 +83,11 @@ public final class Features {
         return image.features().containsKey(GROUPS) && allKnow(image, GROUPS);
     }
 
+    /// The level of [#SHARES]; 0 unless every broker can serve share groups.
+    public static int shareVersion(MetadataImage image) {
+        return allKnow(image, SHARES) ? image.features().getOrDefault(SHARES, (short) 0) : 0;
+    }
+
     private static boolean allKnow(MetadataImage image, String feature) {
         return FeatureDecisions.supported(image).containsKey(feature);
     }
@@ -101,18 +112,21 @@ public final class Features {
     /// What a registration switches on, because it has replaced the last broker of an older version.
     ///
     /// A cluster of version 0.1 says that its replicas stay eligible: Apache Kafka would otherwise not elect them
-    /// when it goes on with the data. Consumer groups are switched on only once, so an administrator can switch
-    /// them off.
+    /// when it goes on with the data. Consumer groups and share groups are switched on only once, so an
+    /// administrator can switch them off.
     static List<MetadataRecord> missing(MetadataImage before, MetadataImage after) {
         var records = new ArrayList<MetadataRecord>();
         if (hasTransactions(after) && after.features().equals(OF_VERSION_0_1)) {
             records.addAll(List.of(record(ELIGIBLE_LEADER_REPLICAS, (short) 1), record(TRANSACTIONS, (short) 2)));
         }
-        if (!before.brokers().isEmpty()
-                && !allKnow(before, GROUPS)
-                && allKnow(after, GROUPS)
-                && !after.features().containsKey(GROUPS)) {
-            records.add(record(GROUPS, (short) 1));
+        for (String feature : List.of(GROUPS, SHARES)) {
+            if (!before.brokers().isEmpty()
+                    && !allKnow(before, feature)
+                    && allKnow(after, feature)
+                    && !after.features().containsKey(feature)) {
+                records.add(record(
+                        feature, Objects.requireNonNull(SUPPORTED.get(feature)).max()));
+            }
         }
         return records;
     }

@@ -12,6 +12,9 @@ public final class InternalTopics {
     /// The state of each transactional id.
     public static final String TRANSACTION_STATE = "__transaction_state";
 
+    /// Which records each share group has finished.
+    public static final String SHARE_GROUP_STATE = "__share_group_state";
+
     /// The log of the cluster's metadata; not a topic that clients can create or delete.
     public static final String CLUSTER_METADATA = "__cluster_metadata";
 
@@ -45,11 +48,28 @@ public final class InternalTopics {
                         config("unclean.leader.election.enable", "false")));
     }
 
+    /// How to create the topic of share groups. Its records are changes, so it is not compacted: its coordinators
+    /// delete what they no longer need.
+    public static CreatableTopic shareGroupState(
+            int partitions, short replicationFactor, int minInSync, int segmentBytes) {
+        return new CreatableTopic()
+                .name(SHARE_GROUP_STATE)
+                .numPartitions(partitions)
+                .replicationFactor(replicationFactor)
+                .configs(List.of(
+                        config("cleanup.policy", "delete"),
+                        config("compression.type", "producer"),
+                        config("min.insync.replicas", Integer.toString(minInSync)),
+                        config("segment.bytes", Integer.toString(segmentBytes)),
+                        config("retention.ms", "-1"),
+                        config("retention.bytes", "-1")));
+    }
+
     private static CreatableTopicConfig config(String name, String value) {
         return new CreatableTopicConfig().name(name).value(value);
     }
 
     public static boolean isInternal(String topic) {
-        return topic.equals(CONSUMER_OFFSETS) || topic.equals(TRANSACTION_STATE);
+        return topic.equals(CONSUMER_OFFSETS) || topic.equals(TRANSACTION_STATE) || topic.equals(SHARE_GROUP_STATE);
     }
 }

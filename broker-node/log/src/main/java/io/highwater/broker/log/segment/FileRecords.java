@@ -44,6 +44,16 @@ public final class FileRecords implements Records {
         return file.file().read(target, position, size);
     }
 
+    /// A walk through the headers, which the caller closes. It takes a last batch that is cut off for damage.
+    public BatchScanner scan(int windowSize) {
+        return new BatchScanner(file.file(), position, position + size, windowSize);
+    }
+
+    /// The bytes between two positions of a [#scan], with a share of their own.
+    public FileRecords between(int from, int to) {
+        return new FileRecords(file, from, to - from);
+    }
+
     /// Gives one share back.
     public void release() {
         file.release();

@@ -84,6 +84,9 @@ public final class BrokerConfig {
         assume(
                 Settings.TRANSACTIONS_REPLICATION_FACTOR,
                 get(Settings.OFFSETS_REPLICATION_FACTOR).toString());
+        assume(
+                Settings.SHARE_STATE_REPLICATION_FACTOR,
+                get(Settings.OFFSETS_REPLICATION_FACTOR).toString());
     }
 
     private void assume(Setting<?> setting, String value) {
@@ -397,6 +400,10 @@ public final class BrokerConfig {
         checkAdvertised(problems);
         checkTimeouts(problems);
         checkConsumerGroups(problems);
+        checkHeartbeat(
+                Settings.SHARE_HEARTBEAT_INTERVAL_MS.ofBroker(),
+                Settings.SHARE_SESSION_TIMEOUT_MS.ofBroker(),
+                problems);
         checkRequestMemory(problems);
         warnOfReplicationFactors();
     }
@@ -496,13 +503,18 @@ public final class BrokerConfig {
         }
     }
 
-    private void checkConsumerGroups(List<String> problems) {
-        Setting<Integer> heartbeat = Settings.CONSUMER_HEARTBEAT_INTERVAL_MS.ofBroker();
-        Setting<Integer> session = Settings.CONSUMER_SESSION_TIMEOUT_MS.ofBroker();
+    private void checkHeartbeat(Setting<Integer> heartbeat, Setting<Integer> session, List<String> problems) {
         if (get(heartbeat) >= get(session)) {
             problems.add("%s = %s: the value must be less than %s = %s"
                     .formatted(heartbeat.name(), get(heartbeat), session.name(), get(session)));
         }
+    }
+
+    private void checkConsumerGroups(List<String> problems) {
+        checkHeartbeat(
+                Settings.CONSUMER_HEARTBEAT_INTERVAL_MS.ofBroker(),
+                Settings.CONSUMER_SESSION_TIMEOUT_MS.ofBroker(),
+                problems);
         String policy = get(Settings.CONSUMER_MIGRATION_POLICY);
         if (!policy.matches("(?i)bidirectional|upgrade|downgrade|disabled")) {
             problems.add(
@@ -540,7 +552,8 @@ public final class BrokerConfig {
         for (Setting<Integer> setting : List.of(
                 Settings.DEFAULT_REPLICATION_FACTOR,
                 Settings.OFFSETS_REPLICATION_FACTOR,
-                Settings.TRANSACTIONS_REPLICATION_FACTOR)) {
+                Settings.TRANSACTIONS_REPLICATION_FACTOR,
+                Settings.SHARE_STATE_REPLICATION_FACTOR)) {
             if (get(setting) > 1) {
                 warnings.add(
                         "%s = %s: such topics cannot be created before as many brokers are there; this is the only one"

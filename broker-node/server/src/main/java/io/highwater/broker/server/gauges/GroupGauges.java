@@ -3,28 +3,18 @@ package io.highwater.broker.server.gauges;
 import static io.highwater.broker.server.metrics.Sample.label;
 
 import io.highwater.broker.core.group.GroupCoordinator;
-import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.TopicPartition;
-import io.highwater.broker.protocol.message.ListOffsetsRequest;
-import io.highwater.broker.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.highwater.broker.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.highwater.broker.protocol.message.ListOffsetsResponse;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.highwater.broker.server.metrics.Family;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.peer.Peer;
-import io.highwater.broker.server.runtime.peer.PeerRequest;
+import io.highwater.broker.server.runtime.cluster.EndOffsets;
 import io.highwater.broker.server.runtime.peer.Peers;
-import io.highwater.broker.server.runtime.shard.Shard;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The lag of the groups that this node coordinates, also under the names of `kafka_exporter`. Reading waits for the
@@ -36,10 +26,6 @@ public record GroupGauges(Node node, Peers peers) {
 
     /// With the longest names, 10,000 lines are 3 MB. The page must fit into a small heap several times.
     private static final int MAX_EXPORTER_LINES = 2_000;
-
-    private static final short LIST_OFFSETS_VERSION = 7;
-    private static final long LATEST = -1;
-    private static final int TIMEOUT_MS = 2_000;
 
     private record Commit(String group, TopicPartition id, long offset) {
         Sample sample(String groupLabel, long value) {
@@ -115,37 +101,12 @@ public record GroupGauges(Node node, Peers peers) {
         NodeGauges.await(node.partitions()
                         .survey(node.shards().first(), partition -> Map.of(partition.id(), partition.highWatermark())))
                 .forEach(ends::putAll);
-        var answers = new ArrayList<CompletionStage<ListOffsetsResponse>>();
-        commits.stream()
+        var elsewhere = commits.stream()
                 .map(Commit::id)
                 .filter(id -> !ends.containsKey(id))
-                .distinct()
-                .collect(Collectors.groupingBy(node.metadata()::leaderOf))
-                .forEach((leader, ids) -> node.metadata().peer(leader).ifPresent(peer -> answers.add(ask(peer, ids))));
-        for (var answer : answers) {
-            for (var topic : NodeGauges.await(answer).topics()) {
-                topic.partitions().stream()
-                        .filter(partition -> partition.offset() >= 0)
-                        .forEach(partition -> ends.put(
-                                new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset()));
-            }
-        }
+                .toList();
+        ends.putAll(NodeGauges.await(
+                new EndOffsets(node.metadata(), peers).ask(node.shards().first(), elsewhere)));
         return ends;
-    }
-
-    private CompletionStage<ListOffsetsResponse> ask(Peer leader, List<TopicPartition> ids) {
-        var topics = new HashMap<String, ListOffsetsTopic>();
-        for (TopicPartition id : ids) {
-            topics.computeIfAbsent(id.topic(), name -> new ListOffsetsTopic().name(name))
-                    .partitions()
-                    .add(new ListOffsetsPartition()
-                            .partitionIndex(id.partition())
-                            .timestamp(LATEST));
-        }
-        var question = new ListOffsetsRequest().replicaId(-1).topics(List.copyOf(topics.values()));
-        var request = new PeerRequest<>(
-                ApiKey.LIST_OFFSETS, LIST_OFFSETS_VERSION, question, ListOffsetsResponse::read, TIMEOUT_MS);
-        Shard home = node.shards().first();
-        return home.ask(() -> peers.ask(home, leader, request)).exceptionally(_ -> new ListOffsetsResponse());
     }
 }

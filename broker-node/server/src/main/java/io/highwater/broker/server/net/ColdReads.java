@@ -42,7 +42,8 @@ public final class ColdReads implements Dispatcher.Releasing {
 
     @Override
     public CompletionStage<Reply> dispatch(ClientConnection client, ByteBuf frame, Runnable releaseFrame) {
-        boolean isFetch = frame.getShort(frame.readerIndex()) == ApiKey.FETCH.id();
+        short key = frame.getShort(frame.readerIndex());
+        boolean isFetch = key == ApiKey.FETCH.id() || key == ApiKey.SHARE_FETCH.id();
         CompletionStage<Reply> reply = dispatcher.dispatch(client, frame, releaseFrame);
         return isFetch ? reply.thenCompose(ready -> cached(client.shard(), ready)) : reply;
     }

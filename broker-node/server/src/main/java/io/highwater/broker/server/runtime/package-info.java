@@ -7,7 +7,7 @@
 /// | `upkeep` | retention, compaction, checkpoints, scrubbing and repair |
 /// | `local` | opens, closes and moves the partitions of this node |
 /// | `transaction` | transaction coordinators, markers |
-/// | `replication`, `group`, `quota` | followers, group coordinators, what clients may use |
+/// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, what clients may use |
 /// | `coordinator` | finds and loads coordinators of both kinds |
 /// | `cluster`, `quorum` | the image of the cluster; the metadata log behind it |
 /// | `partition` | one replica: log, role, waiting requests |

@@ -31,6 +31,7 @@ import io.highwater.broker.server.api.quota.AlterClientQuotasHandler;
 import io.highwater.broker.server.api.quota.DescribeClientQuotasHandler;
 import io.highwater.broker.server.api.security.TokenApis;
 import io.highwater.broker.server.api.security.UserApis;
+import io.highwater.broker.server.api.share.ShareApis;
 import io.highwater.broker.server.api.topic.AlterConfigsHandler;
 import io.highwater.broker.server.api.topic.BrokerLoggers;
 import io.highwater.broker.server.api.topic.CreatePartitionsHandler;
@@ -89,6 +90,7 @@ public record Apis(
     public List<Handler<?, ?>> handlers(FetchHandler.Settings fetching, int partitionsPerPage) {
         var all = new ArrayList<Handler<?, ?>>(dataAndGroups(fetching));
         all.addAll(ofTransactions());
+        all.addAll(ShareApis.handlers(node));
         all.addAll(Administration.handlers(this, partitionsPerPage));
         all.addAll(BetweenNodes.handlers(this));
         return all;

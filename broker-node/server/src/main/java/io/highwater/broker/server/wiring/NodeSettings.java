@@ -169,7 +169,16 @@ public record NodeSettings(BrokerConfig config) {
                         config.get(Settings.TRANSACTIONS_PARTITIONS),
                         config.get(Settings.TRANSACTIONS_REPLICATION_FACTOR).shortValue(),
                         config.get(Settings.TRANSACTIONS_MIN_ISR),
-                        config.get(Settings.TRANSACTIONS_SEGMENT_BYTES)));
+                        config.get(Settings.TRANSACTIONS_SEGMENT_BYTES)),
+                shareStateTopic());
+    }
+
+    public CreatableTopic shareStateTopic() {
+        return InternalTopics.shareGroupState(
+                config.get(Settings.SHARE_STATE_PARTITIONS),
+                config.get(Settings.SHARE_STATE_REPLICATION_FACTOR).shortValue(),
+                config.get(Settings.SHARE_STATE_MIN_ISR),
+                config.get(Settings.SHARE_STATE_SEGMENT_BYTES));
     }
 
     public TokenDecisions tokens(RandomGenerator random) {

@@ -3,6 +3,7 @@ package io.highwater.broker.server.api.cluster;
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
 
 import io.highwater.broker.core.controller.Features;
+import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
@@ -22,16 +23,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Tells which broker coordinates a group or a transactional id. The first to ask makes the topic that such
-/// coordinators keep their state in.
+/// Tells which broker coordinates a group, a transactional id or a share partition. The first to ask makes the topic
+/// that such coordinators keep their state in.
 public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequest, FindCoordinatorResponse> {
     private static final Api<FindCoordinatorRequest, FindCoordinatorResponse> API =
             Api.of(ApiKey.FIND_COORDINATOR, 0, 6, FindCoordinatorRequest::read);
     private static final short FIRST_WITH_SEVERAL_KEYS = 4;
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
+    private static final byte SHARE = 2;
+    private static final short FIRST_WITH_SHARES = 6;
+    /// Group, topic id and partition.
+    private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
 
     private final ClusterMetadata metadata;
     private final TopicCreation creation;
@@ -55,6 +61,9 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
     public CompletionStage<FindCoordinatorResponse> handle(Call call, FindCoordinatorRequest request) {
         List<String> keys =
                 call.version() >= FIRST_WITH_SEVERAL_KEYS ? request.coordinatorKeys() : List.of(request.key());
+        if (request.keyType() == SHARE && call.version() >= FIRST_WITH_SHARES) {
+            return ofSharePartitions(call, keys);
+        }
         if (request.keyType() != GROUP && request.keyType() != TRANSACTION) {
             return refuse(call, keys, ErrorCode.INVALID_REQUEST);
         }
@@ -79,6 +88,18 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
                         key -> allowed.contains(key)
                                 ? coordinator(call, key, kind.nodeOf(key))
                                 : none(call, key, denied)));
+    }
+
+    private CompletionStage<FindCoordinatorResponse> ofSharePartitions(Call call, List<String> keys) {
+        if (!call.rights().allow(AclOperation.CLUSTER_ACTION)) {
+            return refuse(call, keys, ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+        }
+        if (!keys.stream().allMatch(SHARE_KEY.asMatchPredicate())) {
+            return refuse(call, keys, ErrorCode.INVALID_REQUEST);
+        }
+        Coordinators<?> kind = groups.shareGroups().states().coordinators();
+        return creation.ensure(kind.topic())
+                .thenApply(_ -> respond(call, keys, key -> coordinator(call, key, kind.nodeOf(key))));
     }
 
     private static CompletionStage<FindCoordinatorResponse> refuse(Call call, List<String> keys, ErrorCode error) {

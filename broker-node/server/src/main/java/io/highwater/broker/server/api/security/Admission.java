@@ -24,6 +24,7 @@ import io.highwater.broker.protocol.message.AlterPartitionReassignmentsRequest;
 import io.highwater.broker.protocol.message.AlterPartitionRequest;
 import io.highwater.broker.protocol.message.AlterPartitionResponse;
 import io.highwater.broker.protocol.message.AlterReplicaLogDirsRequest;
+import io.highwater.broker.protocol.message.AlterShareGroupOffsetsRequest;
 import io.highwater.broker.protocol.message.AlterUserScramCredentialsRequest;
 import io.highwater.broker.protocol.message.ApiVersionsRequest;
 import io.highwater.broker.protocol.message.AssignReplicasToDirsRequest;
@@ -43,6 +44,8 @@ import io.highwater.broker.protocol.message.CreateTopicsRequest;
 import io.highwater.broker.protocol.message.DeleteAclsRequest;
 import io.highwater.broker.protocol.message.DeleteGroupsRequest;
 import io.highwater.broker.protocol.message.DeleteRecordsRequest;
+import io.highwater.broker.protocol.message.DeleteShareGroupOffsetsRequest;
+import io.highwater.broker.protocol.message.DeleteShareGroupStateRequest;
 import io.highwater.broker.protocol.message.DeleteTopicsRequest;
 import io.highwater.broker.protocol.message.DescribeAclsRequest;
 import io.highwater.broker.protocol.message.DescribeAclsResponse;
@@ -57,6 +60,7 @@ import io.highwater.broker.protocol.message.DescribeLogDirsResponse;
 import io.highwater.broker.protocol.message.DescribeProducersRequest;
 import io.highwater.broker.protocol.message.DescribeQuorumRequest;
 import io.highwater.broker.protocol.message.DescribeQuorumResponse;
+import io.highwater.broker.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.highwater.broker.protocol.message.DescribeTopicPartitionsRequest;
 import io.highwater.broker.protocol.message.DescribeTransactionsRequest;
 import io.highwater.broker.protocol.message.DescribeUserScramCredentialsRequest;
@@ -76,6 +80,7 @@ import io.highwater.broker.protocol.message.HeartbeatRequest;
 import io.highwater.broker.protocol.message.HeartbeatResponse;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.highwater.broker.protocol.message.InitProducerIdRequest;
+import io.highwater.broker.protocol.message.InitializeShareGroupStateRequest;
 import io.highwater.broker.protocol.message.JoinGroupRequest;
 import io.highwater.broker.protocol.message.JoinGroupResponse;
 import io.highwater.broker.protocol.message.LeaveGroupRequest;
@@ -92,11 +97,17 @@ import io.highwater.broker.protocol.message.OffsetDeleteRequest;
 import io.highwater.broker.protocol.message.OffsetFetchRequest;
 import io.highwater.broker.protocol.message.OffsetForLeaderEpochRequest;
 import io.highwater.broker.protocol.message.ProduceRequest;
+import io.highwater.broker.protocol.message.ReadShareGroupStateRequest;
+import io.highwater.broker.protocol.message.ReadShareGroupStateSummaryRequest;
 import io.highwater.broker.protocol.message.RemoveRaftVoterRequest;
 import io.highwater.broker.protocol.message.RemoveRaftVoterResponse;
 import io.highwater.broker.protocol.message.RenewDelegationTokenRequest;
 import io.highwater.broker.protocol.message.SaslAuthenticateRequest;
 import io.highwater.broker.protocol.message.SaslHandshakeRequest;
+import io.highwater.broker.protocol.message.ShareAcknowledgeRequest;
+import io.highwater.broker.protocol.message.ShareFetchRequest;
+import io.highwater.broker.protocol.message.ShareGroupDescribeRequest;
+import io.highwater.broker.protocol.message.ShareGroupHeartbeatRequest;
 import io.highwater.broker.protocol.message.SyncGroupRequest;
 import io.highwater.broker.protocol.message.SyncGroupResponse;
 import io.highwater.broker.protocol.message.TxnOffsetCommitRequest;
@@ -108,6 +119,7 @@ import io.highwater.broker.protocol.message.UpdateRaftVoterRequest;
 import io.highwater.broker.protocol.message.UpdateRaftVoterResponse;
 import io.highwater.broker.protocol.message.VoteRequest;
 import io.highwater.broker.protocol.message.VoteResponse;
+import io.highwater.broker.protocol.message.WriteShareGroupStateRequest;
 import io.highwater.broker.protocol.message.WriteTxnMarkersRequest;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.api.Call;
@@ -141,6 +153,13 @@ record Admission(Call call) {
                     DescribeGroupsRequest _,
                     ConsumerGroupHeartbeatRequest _,
                     ConsumerGroupDescribeRequest _,
+                    ShareGroupHeartbeatRequest _,
+                    ShareGroupDescribeRequest _,
+                    ShareFetchRequest _,
+                    ShareAcknowledgeRequest _,
+                    DescribeShareGroupOffsetsRequest _,
+                    AlterShareGroupOffsetsRequest _,
+                    DeleteShareGroupOffsetsRequest _,
                     ListGroupsRequest _,
                     DeleteGroupsRequest _,
                     OffsetCommitRequest _,
@@ -237,6 +256,12 @@ record Admission(Call call) {
             // An administrator aborts a hanging transaction with it.
             case WriteTxnMarkersRequest asked ->
                 call.rights().has(ALTER) ? null : cluster(CLUSTER_ACTION, denial -> denial.of(asked));
+            // Their handlers refuse each partition by itself.
+            case InitializeShareGroupStateRequest _,
+                    ReadShareGroupStateRequest _,
+                    WriteShareGroupStateRequest _,
+                    DeleteShareGroupStateRequest _,
+                    ReadShareGroupStateSummaryRequest _ -> null;
             case VoteRequest _ -> node(new VoteResponse()::errorCode);
             case BeginQuorumEpochRequest _ -> node(new BeginQuorumEpochResponse()::errorCode);
             case EndQuorumEpochRequest _ -> node(new EndQuorumEpochResponse()::errorCode);

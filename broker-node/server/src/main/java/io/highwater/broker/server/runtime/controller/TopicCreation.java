@@ -78,6 +78,13 @@ public final class TopicCreation {
                 }));
     }
 
+    /// Makes a topic that the broker itself needs. Completes with the reason why it is not there, or `NONE`.
+    public CompletionStage<ErrorCode> ofBroker(CreatableTopic topic) {
+        return create(List.of(topic))
+                .thenApply(failures -> failures.getOrDefault(topic.name(), ErrorCode.NONE))
+                .exceptionally(_ -> ErrorCode.REQUEST_TIMED_OUT);
+    }
+
     private CompletionStage<Map<String, ErrorCode>> ordinary(Collection<String> names) {
         if (!allowed || names.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());

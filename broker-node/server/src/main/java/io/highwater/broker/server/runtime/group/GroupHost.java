@@ -6,6 +6,7 @@ import io.highwater.broker.core.group.GroupRecord;
 import io.highwater.broker.core.group.GroupRecordCodec;
 import io.highwater.broker.core.group.GroupTimer;
 import io.highwater.broker.core.group.RequestContext;
+import io.highwater.broker.core.group.share.StateChange;
 import io.highwater.broker.core.transaction.Marker;
 import io.highwater.broker.log.producer.TransactionMarker;
 import io.highwater.broker.protocol.ErrorCode;
@@ -22,6 +23,7 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.TransactionGate;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.share.ShareStates;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
@@ -46,6 +48,7 @@ final class GroupHost implements Host {
     private final Shard shard;
     private final Background background;
     private final ClusterMetadata metadata;
+    private final ShareStates shareStates;
     private final TransactionGate transactions;
 
     private final Map<Long, CompletableFuture<Message>> owed = new HashMap<>();
@@ -65,12 +68,18 @@ final class GroupHost implements Host {
         RESIGNED
     }
 
-    GroupHost(Partition partition, GroupCoordinator coordinator, Background background, ClusterMetadata metadata) {
+    GroupHost(
+            Partition partition,
+            GroupCoordinator coordinator,
+            Background background,
+            ClusterMetadata metadata,
+            ShareStates shareStates) {
         this.partition = partition;
         this.coordinator = coordinator;
         this.shard = partition.shard();
         this.background = background;
         this.metadata = metadata;
+        this.shareStates = shareStates;
         this.transactions = partition.leading().orElseThrow().transactions();
     }
 
@@ -200,6 +209,15 @@ final class GroupHost implements Host {
         } finally {
             carryingOut = false;
         }
+        coordinator.takeStateChanges().forEach(this::carryOut);
+    }
+
+    private void carryOut(StateChange change) {
+        shareStates.change(shard, change, () -> state == State.ACTIVE).thenAccept(error -> {
+            if (state == State.ACTIVE) {
+                carryOut(coordinator.onStateChanged(change, error, shard.monotonicMs()));
+            }
+        });
     }
 
     private void carryOut(GroupEffect effect) {

@@ -17,8 +17,10 @@ import io.highwater.broker.server.runtime.partition.Enlistment;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.runtime.share.ShareGroups;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ public final class Groups {
 
     private final Coordinators<GroupHost> coordinators;
     private final ConsumerGroups consumerGroups;
+    private volatile Optional<ShareGroups> shareGroups = Optional.empty();
 
     public Groups(
             Shards shards,
@@ -51,16 +54,27 @@ public final class Groups {
                         new GroupCoordinator(
                                 settings,
                                 consumerGroups::settingsOf,
+                                shareGroups().configs()::membership,
                                 consumerGroups,
                                 memory,
                                 random,
                                 _ -> partition.shard().nowMs()),
                         background,
-                        metadata));
+                        metadata,
+                        shareGroups().states()));
     }
 
     public Coordinators<?> coordinators() {
         return coordinators;
+    }
+
+    /// Called once, before a partition is led. Share groups create topics, so they are made after the controller.
+    public void serve(ShareGroups parts) {
+        shareGroups = Optional.of(parts);
+    }
+
+    public ShareGroups shareGroups() {
+        return shareGroups.orElseThrow();
     }
 
     public ConsumerGroups consumerGroups() {

@@ -80,8 +80,14 @@ public final class LocalPartitions {
         this.configs = configs;
         this.offline = metadata.offline();
         this.stalls = metadata.stalls();
-        this.roles =
-                new Roles(nodeId, List.of(groups.coordinators(), transactions.coordinators()), configs, replication);
+        this.roles = new Roles(
+                nodeId,
+                List.of(
+                        groups.coordinators(),
+                        groups.shareGroups().states().coordinators(),
+                        transactions.coordinators()),
+                configs,
+                replication);
         this.moves = new DirectoryMoves(storage, background, partitions, metadata, this::reopen, moveThrottle);
         this.opener = new PartitionOpener(
                 shards, background, storage, partitions, offline, metrics, new Opened(onDamage, writeCheckpoints));

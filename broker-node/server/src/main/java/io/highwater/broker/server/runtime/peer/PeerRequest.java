@@ -14,6 +14,16 @@ public record PeerRequest<R extends Message>(
         ApiKey key, short version, Message body, BiFunction<MessageReader, Short, R> reader, int timeoutMs) {
     /// Whether the other node may hold its answer back: for records, for replicas, or for the end of a transaction.
     public boolean mayWait() {
-        return key == ApiKey.FETCH || key == ApiKey.WRITE_TXN_MARKERS || key == ApiKey.ADD_PARTITIONS_TO_TXN;
+        return switch (key) {
+            case FETCH,
+                    PRODUCE,
+                    WRITE_TXN_MARKERS,
+                    ADD_PARTITIONS_TO_TXN,
+                    INITIALIZE_SHARE_GROUP_STATE,
+                    READ_SHARE_GROUP_STATE,
+                    WRITE_SHARE_GROUP_STATE,
+                    DELETE_SHARE_GROUP_STATE -> true;
+            default -> false;
+        };
     }
 }

@@ -100,6 +100,14 @@ public final class ClientQuotas {
         });
     }
 
+    /// Counts records that a share consumer holds already. It gets them in any case, and waits afterwards.
+    public CompletionStage<Integer> acquired(Client client, long bytes) {
+        return charge(QuotaKey.CONSUMER_BYTE_RATE, client, (rate, perSecond, nowMs) -> {
+            rate.record((double) bytes, nowMs);
+            return rate.throttleMs(perSecond, nowMs);
+        });
+    }
+
     /// Counts the time that a request kept a thread busy. No client waits longer than a window for it.
     public CompletionStage<Integer> worked(Client client, long nanos) {
         return charge(QuotaKey.REQUEST_PERCENTAGE, client, (rate, percent, nowMs) -> {

@@ -1,0 +1,63 @@
+package io.highwater.broker.server.api.share;
+
+import io.highwater.broker.core.group.GroupCoordinator;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.Handler;
+import io.highwater.broker.server.runtime.Node;
+import io.highwater.broker.server.runtime.group.GroupQuestion;
+import io.highwater.broker.server.runtime.group.Groups;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/// All handlers of share groups, and their way to a group's coordinator.
+public final class ShareApis {
+    private ShareApis() {}
+
+    public static List<Handler<?, ?>> handlers(Node node) {
+        Groups groups = node.groups();
+        var sessions = new ShareSessions(node);
+        var all = new ArrayList<>(new StateApis(groups.shareGroups().states()).handlers());
+        all.addAll(List.of(
+                new ShareGroupHeartbeatHandler(groups),
+                new ShareFetchHandler(node, sessions),
+                new ShareAcknowledgeHandler(node, sessions),
+                new ShareGroupDescribeHandler(groups),
+                new DescribeShareGroupOffsetsHandler(groups, node.metadata()),
+                new AlterShareGroupOffsetsHandler(groups),
+                new DeleteShareGroupOffsetsHandler(groups)));
+        return all;
+    }
+
+    /// As [Groups#read], if the cluster has share groups. Only a coordinator says that it has not: a node that is
+    /// starting knows no features yet, and clients give up at that answer.
+    static <T> CompletionStage<T> read(
+            Groups groups, String groupId, Function<GroupCoordinator, T> reading, Function<ErrorCode, T> refusal) {
+        return groups.read(
+                groupId,
+                coordinator -> groups.shareGroups().configs().areServed()
+                        ? reading.apply(coordinator)
+                        : refusal.apply(ErrorCode.UNSUPPORTED_VERSION),
+                refusal);
+    }
+
+    /// The same for [Groups#ask].
+    static <R extends Message> CompletionStage<R> ask(
+            Groups groups,
+            Call call,
+            String groupId,
+            GroupQuestion question,
+            Class<R> type,
+            Function<ErrorCode, R> refusal) {
+        return read(
+                        groups,
+                        groupId,
+                        _ -> groups.ask(groupId, call.requester(), question, type, refusal),
+                        error -> CompletableFuture.completedFuture(refusal.apply(error)))
+                .thenCompose(Function.identity());
+    }
+}

@@ -1,0 +1,270 @@
+package io.highwater.broker.server.api.share;
+
+import static io.highwater.broker.core.controller.security.AclOperation.READ;
+import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
+
+import io.highwater.broker.core.share.Acknowledgement;
+import io.highwater.broker.core.share.state.SharePartitionKey;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.ClientConnection;
+import io.highwater.broker.server.runtime.Node;
+import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.share.Acquisition;
+import io.highwater.broker.server.runtime.share.SharePartitions;
+import io.highwater.broker.server.runtime.share.ShareReader;
+import io.highwater.broker.settings.Settings;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The partitions that one member reads on this node, and which of them may have something for it. Tasks reach a
+/// partition's shard in the order in which they are sent from here: acknowledgements, acquisitions, the end.
+///
+/// Thread-safety: none; owned by [#shard].
+final class ShareSession {
+    private static final int BYTES = 600;
+    private static final int LINK_BYTES = 300;
+
+    private final Node node;
+    private final SharePartitions partitions;
+    private final long id;
+    private final String groupId;
+    private final Shard shard;
+    private final String user;
+    private final Consumer<ShareSession> onClose;
+    private final Map<SharePartitionKey, Link> links = new LinkedHashMap<>();
+    /// In the order of their turns. The others are being asked, or wake the session.
+    private final SequencedSet<Link> due = new LinkedHashSet<>();
+
+    private @Nullable ShareFetchOperation fetch;
+    private int epoch = 1;
+    private long bytes;
+    private boolean isClosed;
+
+    /// One partition of the session.
+    final class Link implements ShareReader {
+        private final SharePartitionKey key;
+        /// Null until it has been asked.
+        private @Nullable TopicPartition partition;
+
+        private ErrorCode lastError = ErrorCode.NONE;
+
+        private Link(SharePartitionKey key) {
+            this.key = key;
+        }
+
+        @Override
+        public SharePartitionKey key() {
+            return key;
+        }
+
+        @Override
+        public String user() {
+            return user;
+        }
+
+        @Override
+        public void wake() {
+            shard.execute(() -> {
+                makeDue();
+                if (fetch != null) {
+                    fetch.proceed();
+                }
+            });
+        }
+
+        void makeDue() {
+            if (equals(links.get(key))) {
+                due.add(this);
+            }
+        }
+
+        /// Whether the client should hear of this at once. It does not forget a partition that it has only named in an
+        /// acknowledgement, so the same error again must not keep it from waiting.
+        boolean isUrgent(Acquisition acquisition) {
+            boolean isNewError = acquisition.error() != ErrorCode.NONE && acquisition.error() != lastError;
+            lastError = acquisition.error();
+            return isNewError || acquisition.records().isPresent();
+        }
+
+        void takeLastTurn() {
+            due.remove(this);
+            makeDue();
+        }
+
+        /// May complete on any shard.
+        CompletionStage<Acquisition> acquire(Call call, Acquisition.Wish wish) {
+            return at(call, key, Acquisition::failed, found -> {
+                partition = found;
+                return CompletableFuture.supplyAsync(
+                        () -> partitions.acquire(found, this, wish),
+                        node.shards().of(found));
+            });
+        }
+
+        private void leave(OptionalLong endedSession) {
+            TopicPartition asked = partition;
+            due.remove(this);
+            if (asked != null) {
+                node.shards().of(asked).execute(() -> partitions.leave(asked, this, endedSession));
+            }
+        }
+    }
+
+    /// @param id holds its locks; never used again
+    ShareSession(Node node, long id, String groupId, ClientConnection connection, Consumer<ShareSession> onClose) {
+        this.node = node;
+        this.partitions = node.groups().shareGroups().partitions();
+        this.id = id;
+        this.groupId = groupId;
+        this.shard = connection.shard();
+        this.user = connection.user().name();
+        this.onClose = onClose;
+    }
+
+    long id() {
+        return id;
+    }
+
+    Shard shard() {
+        return shard;
+    }
+
+    SharePartitionKey key(Uuid topicId, int partition) {
+        return new SharePartitionKey(groupId, topicId, partition);
+    }
+
+    int lockMs() {
+        return node.groups().shareGroups().configs().get(groupId, Settings.SHARE_LOCK_MS);
+    }
+
+    /// Takes the epoch of the next request. A fetch that still waits is answered.
+    ErrorCode advance(int claimed) {
+        if (isClosed) {
+            return ErrorCode.SHARE_SESSION_NOT_FOUND;
+        }
+        if (claimed != epoch && claimed != ShareSessions.CLOSE) {
+            return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
+        }
+        epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+        serve(null);
+        return ErrorCode.NONE;
+    }
+
+    /// Adds partitions, then forgets others. Without the memory for that the session is closed, and false returned.
+    boolean update(Set<SharePartitionKey> added, Stream<SharePartitionKey> forgotten) {
+        long count = links.size()
+                + added.stream().filter(key -> !links.containsKey(key)).count();
+        long needed = BYTES + 2L * groupId.length() + LINK_BYTES * count;
+        if (!partitions.sessionMemory().tryTake(user, needed - bytes)) {
+            close();
+            return false;
+        }
+        bytes = needed;
+        added.forEach(key -> links.computeIfAbsent(key, Link::new).makeDue());
+        forgotten.map(links::remove).filter(Objects::nonNull).forEach(link -> link.leave(OptionalLong.empty()));
+        return true;
+    }
+
+    /// Completes on its shard with the outcome for each partition, when all that was taken is stored.
+    CompletionStage<Map<SharePartitionKey, ErrorCode>> acknowledge(
+            Call call, Map<SharePartitionKey, List<Acknowledgement>> all, boolean mayRenew) {
+        return Gather.gather(
+                        shard,
+                        List.copyOf(all.entrySet()),
+                        _ -> shard,
+                        one -> acknowledge(call, one.getKey(), one.getValue(), mayRenew)
+                                .thenApply(error -> Map.entry(one.getKey(), error)))
+                .thenApply(outcomes -> {
+                    var errors = new LinkedHashMap<SharePartitionKey, ErrorCode>();
+                    outcomes.forEach(one -> errors.put(one.getKey(), one.getValue()));
+                    return errors;
+                });
+    }
+
+    private CompletionStage<ErrorCode> acknowledge(
+            Call call, SharePartitionKey key, List<Acknowledgement> some, boolean mayRenew) {
+        if (some.isEmpty()) {
+            return CompletableFuture.completedFuture(ErrorCode.NONE);
+        }
+        if (!Acknowledgement.areWellFormed(some, mayRenew)) {
+            return CompletableFuture.completedFuture(ErrorCode.INVALID_REQUEST);
+        }
+        return at(
+                call,
+                key,
+                error -> error,
+                found -> node.shards().of(found).ask(() -> partitions.acknowledge(found, key, id, some)));
+    }
+
+    private <T> CompletionStage<T> at(
+            Call call,
+            SharePartitionKey key,
+            Function<ErrorCode, T> refusal,
+            Function<TopicPartition, CompletionStage<T>> question) {
+        Optional<String> topic = node.metadata().topicName(key.topicId());
+        if (topic.isEmpty()) {
+            return CompletableFuture.completedFuture(refusal.apply(ErrorCode.UNKNOWN_TOPIC_ID));
+        }
+        return call.may(READ, TOPIC, topic.get())
+                ? question.apply(new TopicPartition(topic.get(), key.partition()))
+                : CompletableFuture.completedFuture(refusal.apply(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+    }
+
+    // --- for its fetch
+
+    /// Names the fetch that hears of partitions from now on, and ends the one before.
+    void serve(@Nullable ShareFetchOperation next) {
+        ShareFetchOperation before = fetch;
+        fetch = next;
+        if (before != null) {
+            before.stop();
+        }
+    }
+
+    void answered(ShareFetchOperation ended) {
+        if (ended.equals(fetch)) {
+            fetch = null;
+        }
+    }
+
+    boolean isEmpty() {
+        return links.isEmpty();
+    }
+
+    Optional<Link> takeDue() {
+        return due.isEmpty() ? Optional.empty() : Optional.of(due.removeFirst());
+    }
+
+    void makeAllDue() {
+        due.addAll(links.values());
+    }
+
+    /// Gives back the records that it holds in its partitions.
+    void close() {
+        if (!isClosed) {
+            isClosed = true;
+            onClose.accept(this);
+            links.values().forEach(link -> link.leave(OptionalLong.of(id)));
+            links.clear();
+            partitions.sessionMemory().add(user, -bytes);
+            serve(null);
+        }
+    }
+}

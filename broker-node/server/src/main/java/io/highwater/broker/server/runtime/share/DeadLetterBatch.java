@@ -1,0 +1,134 @@
+package io.highwater.broker.server.runtime.share;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.core.share.DeadLetter;
+import io.highwater.broker.log.segment.FileRecords;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.record.Compression;
+import io.highwater.broker.protocol.record.Header;
+import io.highwater.broker.protocol.record.MalformedRecordException;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.highwater.broker.protocol.record.RecordBatches;
+import io.highwater.broker.protocol.record.RecordIterator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Dead letters as a batch of records, with the headers of KIP-1191.
+///
+/// Thread-safety: none.
+final class DeadLetterBatch {
+    /// No record is added to a batch of this size.
+    static final int FULL_BYTES = 256 * 1024;
+
+    private static final int MAX_DECOMPRESSED_BYTES = 16 * 1024 * 1024;
+    /// A batch may wait for a connection that never comes, so it is left to the garbage collector.
+    private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
+
+    private static final String HEADER_PREFIX = "__dlq.errors.";
+
+    private final String groupId;
+    private final TopicPartition source;
+    private final List<DeadLetter> letters;
+    private final long timestampMs;
+    private RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
+    private int copies;
+
+    /// @param count  it holds so many of the letters, from the first on; at least one
+    /// @param copies so many of them have the content of their records
+    record Built(ByteBuf bytes, int count, int copies) {}
+
+    /// @param letters in the order of their offsets
+    DeadLetterBatch(String groupId, TopicPartition source, List<DeadLetter> letters, long timestampMs) {
+        this.groupId = groupId;
+        this.source = source;
+        this.letters = letters;
+        this.timestampMs = timestampMs;
+    }
+
+    Built withoutCopies() {
+        addBefore(Long.MAX_VALUE);
+        return build();
+    }
+
+    /// With the keys, values and headers of the records that can still be read. Blocking.
+    ///
+    /// @param originals the log from the first letter on, or from its start if that is later; released here
+    Built withCopies(FileRecords originals, long logStartOffset) {
+        ByteBuf bytes = Unpooled.buffer(originals.sizeInBytes());
+        try {
+            originals.readInto(bytes);
+        } finally {
+            originals.release();
+        }
+        // A record may fit into a topic only because it is compressed.
+        builder = new RecordBatchBuilder(new RecordBatch(bytes, 0).compression());
+        addBefore(logStartOffset);
+        for (RecordBatch batch : RecordBatches.of(bytes)) {
+            if (nextOffset() < batch.nextOffset() && batch.isValidCrc()) {
+                copyFrom(batch);
+            }
+            addBefore(batch.nextOffset());
+        }
+        return build();
+    }
+
+    private void copyFrom(RecordBatch batch) {
+        try {
+            RecordIterator.of(batch, MAX_DECOMPRESSED_BYTES).forEachRemaining(record -> {
+                addBefore(record.offset());
+                if (nextOffset() == record.offset()) {
+                    add(record.key(), record.value(), record.headers());
+                    copies++;
+                }
+            });
+        } catch (MalformedRecordException _) {
+            addBefore(batch.nextOffset());
+        }
+    }
+
+    private void addBefore(long offset) {
+        while (nextOffset() < offset) {
+            add(null, null, List.of());
+        }
+    }
+
+    /// Of the next letter; beyond all offsets when the batch takes no more.
+    private long nextOffset() {
+        return builder.recordCount() < letters.size() && builder.uncompressedSize() < FULL_BYTES
+                ? letters.get(builder.recordCount()).offset()
+                : Long.MAX_VALUE;
+    }
+
+    private void add(@Nullable ByteBuf key, @Nullable ByteBuf value, List<Header> own) {
+        DeadLetter letter = letters.get(builder.recordCount());
+        var origin = Stream.of(
+                header("topic", source.topic()),
+                header("partition", source.partition()),
+                header("offset", letter.offset()),
+                header("group", groupId),
+                header("delivery.count", letter.deliveryCount()),
+                header(
+                        "message",
+                        letter.isRejected()
+                                ? "Offset rejected by client."
+                                : "Offset delivery count exceeded the threshold."));
+        var kept = own.stream().filter(header -> !header.key().startsWith(HEADER_PREFIX));
+        builder.append(timestampMs, key, value, Stream.concat(kept, origin).toList());
+    }
+
+    private static Header header(String name, Object value) {
+        return new Header(
+                HEADER_PREFIX + name, Unpooled.wrappedBuffer(value.toString().getBytes(UTF_8)));
+    }
+
+    private Built build() {
+        return new Built(builder.build(HEAP), builder.recordCount(), copies);
+    }
+}

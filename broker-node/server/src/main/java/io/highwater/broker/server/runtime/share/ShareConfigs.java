@@ -1,0 +1,76 @@
+package io.highwater.broker.server.runtime.share;
+
+import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.Features;
+import io.highwater.broker.core.group.share.ShareSettings;
+import io.highwater.broker.core.share.DeliverySettings;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.settings.Setting;
+import io.highwater.broker.settings.Settings;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// The settings of share groups as they are now: what a group has set, else what counts for this node.
+///
+/// Thread-safety: any thread.
+public record ShareConfigs(ClusterMetadata metadata, LiveSettings live) {
+    private static final int WITHOUT_DEAD_LETTERS = 1;
+
+    /// Whether the cluster has share groups.
+    public boolean areServed() {
+        return Features.shareVersion(metadata.image()) > 0;
+    }
+
+    public <T> T get(String groupId, Setting<T> setting) {
+        Map<String, String> own = metadata.image().config(ConfigResource.group(groupId));
+        return own.containsKey(setting.name()) || setting.synonyms().isEmpty()
+                ? setting.in(own)
+                : live.get(setting.ofBroker());
+    }
+
+    public ShareSettings membership(String groupId) {
+        return new ShareSettings(
+                get(groupId, Settings.SHARE_SESSION_TIMEOUT_MS),
+                get(groupId, Settings.SHARE_HEARTBEAT_INTERVAL_MS),
+                get(groupId, Settings.SHARE_ASSIGNMENT_INTERVAL_MS),
+                live.get(Settings.SHARE_MAX_SIZE));
+    }
+
+    boolean readsCommitted(String groupId) {
+        return get(groupId, Settings.SHARE_ISOLATION_LEVEL).equals("read_committed");
+    }
+
+    private boolean hasDeadLetters(String groupId) {
+        return !get(groupId, Settings.DEAD_LETTER_TOPIC).isEmpty()
+                && Features.shareVersion(metadata.image()) != WITHOUT_DEAD_LETTERS;
+    }
+
+    /// For one thread. Every batch asks, so they are worked out again only when the metadata has changed.
+    Supplier<DeliverySettings> delivery(String groupId) {
+        return new Supplier<>() {
+            private long version = metadata.committedOffset();
+            private DeliverySettings known = deliveryNow(groupId);
+
+            @Override
+            public DeliverySettings get() {
+                if (version != metadata.committedOffset()) {
+                    version = metadata.committedOffset();
+                    known = deliveryNow(groupId);
+                }
+                return known;
+            }
+        };
+    }
+
+    private DeliverySettings deliveryNow(String groupId) {
+        return new DeliverySettings(
+                get(groupId, Settings.SHARE_LOCK_MS),
+                get(groupId, Settings.SHARE_DELIVERY_LIMIT),
+                get(groupId, Settings.SHARE_LOCKS),
+                get(groupId, Settings.SHARE_RENEWAL),
+                hasDeadLetters(groupId),
+                get(groupId, Settings.SHARE_BACKOFF_MS),
+                get(groupId, Settings.SHARE_BACKOFF_MAX_MS));
+    }
+}
