@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 /// short questions, and more for those whose answers may take their time.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 public final class PeerConnections implements Peers, AutoCloseable {
-    /// Beyond so many connections, requests about transactions wait behind others of their kind.
-    private static final int MOST_FOR_TRANSACTIONS = 4;
+    /// Beyond so many connections, requests about transactions and share groups wait behind others of their kind.
+    private static final int MOST_FOR_WRITES = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
     private static final long COMPLAINT_MS = 10_000;
@@ -115,15 +115,16 @@ public final class PeerConnections implements Peers, AutoCloseable {
             return 31 * peer.id() + Objects.hashCode(api);
         }
 
-        boolean isForTransactions() {
+        boolean isForWrites() {
             return api != null && api != ApiKey.FETCH;
         }
 
         int maxConnections() {
-            if (api == null) {
+            // Batches must keep their order.
+            if (api == null || api == ApiKey.PRODUCE) {
                 return 1;
             }
-            return isForTransactions() ? MOST_FOR_TRANSACTIONS : Integer.MAX_VALUE;
+            return isForWrites() ? MOST_FOR_WRITES : Integer.MAX_VALUE;
         }
     }
 
@@ -174,7 +175,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
                     .filter(spare -> spare.unanswered() == 0)
                     .forEach(spare -> spare.fail("has lost another connection"));
             // A healthy node closes these, too: when they are idle, or while it joins its cluster.
-            if (broke && !lane.isForTransactions()) {
+            if (broke && !lane.isForWrites()) {
                 broke(lane.peer());
             }
         }
