@@ -31,6 +31,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Records of topics leave by `sendfile`, those of a metadata snapshot are read into memory first, and the metrics tell
 /// one from the other.
@@ -45,14 +47,19 @@ class ZeroCopyIT {
     @TempDir
     Path directory;
 
-    @Test
-    void plaintextConsumerIsServedBySendfile() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void plaintextConsumerIsServedBySendfile(boolean isShared) throws IOException, InterruptedException {
         Command.installed("", Map.of(), List.of("strace", "-V")).succeeded();
         try (BrokerProcess broker = BrokerProcess.start(directory)) {
             produce(broker);
             Path trace = directory.resolve("strace.out");
             Process strace = attach(broker, trace);
-            consume(broker);
+            if (isShared) {
+                consumeShared(broker);
+            } else {
+                consume(broker);
+            }
             strace.destroy();
             strace.waitFor();
 
@@ -165,6 +172,13 @@ class ZeroCopyIT {
             for (int i = 0; i < RECORDS; i++) {
                 producer.send(new ProducerRecord<>("zero-copy", 0, null, new byte[RECORD_BYTES]));
             }
+        }
+    }
+
+    private static void consumeShared(BrokerProcess broker) {
+        try (var queue = new WorkQueue(broker.bootstrapServers(), "queue")) {
+            queue.configure(Map.of("share.auto.offset.reset", "earliest"));
+            assertThat(queue.take(List.of("zero-copy"), RECORDS)).hasSize(RECORDS);
         }
     }
 

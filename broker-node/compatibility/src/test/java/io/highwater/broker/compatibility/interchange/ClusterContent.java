@@ -2,6 +2,7 @@ package io.highwater.broker.compatibility.interchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.compatibility.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +70,11 @@ final class ClusterContent {
         transact("committed by " + topic);
         for (String group : GROUPS) {
             assertThat(read(group, group)).containsExactlyInAnyOrderElementsOf(written.subList(before, written.size()));
+        }
+        try (var queue = new WorkQueue(address, "share")) {
+            queue.configure(Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed"));
+            assertThat(queue.take(topics, written.size() - before))
+                    .containsExactlyInAnyOrderElementsOf(written.subList(before, written.size()));
         }
     }
 

@@ -31,6 +31,7 @@ class DataFoldersMoveIT {
 
             cluster.runThisBroker();
             content.assertWhole();
+            content.add("ours-again", NODES);
             assertThat(cluster.damageReports()).isEmpty();
         }
     }
@@ -59,6 +60,9 @@ class DataFoldersMoveIT {
                 .withNodes(NODES)
                 .withProperty("offsets.topic.num.partitions", "1")
                 .withProperty("transaction.state.log.num.partitions", "1")
+                .withProperty("share.coordinator.state.topic.num.partitions", "1")
+                .withProperty("group.share.min.heartbeat.interval.ms", "200")
+                .withProperty("group.share.heartbeat.interval.ms", "200")
                 .withProperty("group.initial.rebalance.delay.ms", "0")
                 .withProperty("group.consumer.min.heartbeat.interval.ms", "200")
                 .withProperty("group.consumer.heartbeat.interval.ms", "200")

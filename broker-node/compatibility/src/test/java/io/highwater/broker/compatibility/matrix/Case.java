@@ -48,7 +48,9 @@ record Case(
     }
 
     private boolean isQuestion() {
-        return tool.equals("ask") || Tools.named(tool).isPresent();
+        return tool.equals("ask")
+                || tool.equals("in-session")
+                || Tools.named(tool).isPresent();
     }
 
     /// Whether the order of lines means something.

@@ -13,18 +13,6 @@ final class Differences {
     /// Users, tokens, groups of later protocols.
     private static final List<String> NOT_SPOKEN = List.of(
             "UnregisterController",
-            "ShareGroupHeartbeat",
-            "ShareGroupDescribe",
-            "ShareFetch",
-            "ShareAcknowledge",
-            "InitializeShareGroupState",
-            "ReadShareGroupState",
-            "WriteShareGroupState",
-            "DeleteShareGroupState",
-            "ReadShareGroupStateSummary",
-            "DescribeShareGroupOffsets",
-            "AlterShareGroupOffsets",
-            "DeleteShareGroupOffsets",
             "StreamsGroupHeartbeat",
             "StreamsGroupDescribe",
             "StreamsGroupTopologyDescriptionUpdate");
@@ -41,6 +29,7 @@ final class Differences {
                     "the same sentences, where the log line that follows names the kind"));
 
     private static final List<Difference> ON_ONE_NODE = List.of(
+            new Difference("^> highwater\\.share\\..*", "", "Kafka has no pause for released records"),
             new Difference(
                     "^> streams\\.assignor\\.name=.*",
                     "",
@@ -50,7 +39,7 @@ final class Differences {
                     "$1 <why>",
                     "they name the levels that each program can run"),
             new Difference(
-                    "^> Feature: (?:kraft|share|streams)\\.version .*",
+                    "^> Feature: (?:kraft|streams)\\.version .*",
                     "",
                     "these protocols are not part of this version, or are not agreed on"),
             new Difference(

@@ -1,5 +1,6 @@
 package io.highwater.broker.compatibility.matrix;
 
+import io.highwater.broker.compatibility.RawConnection;
 import io.highwater.broker.compatibility.tool.Outcome;
 import io.highwater.broker.compatibility.tool.ToolRunner;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.List;
 final class Player implements AutoCloseable {
     private final Side side;
     private final GroupMembers members;
+    private RawConnection session;
 
     Player(Side side) {
         this.side = side;
@@ -29,6 +31,12 @@ final class Player implements AutoCloseable {
             case "start" -> member(asked).start();
             case "ask" -> {
                 return RawRequests.ask(side, asked.arguments(), side.fill(asked.input()));
+            }
+            case "in-session" -> {
+                if (session == null) {
+                    session = new RawConnection(side.member(1).address());
+                }
+                return RawRequests.askOn(session, asked.arguments(), side.fill(asked.input()));
             }
             default -> {
                 return runTool(asked);
@@ -50,7 +58,10 @@ final class Player implements AutoCloseable {
     }
 
     @Override
-    public void close() throws InterruptedException {
+    public void close() throws IOException, InterruptedException {
         members.close();
+        if (session != null) {
+            session.close();
+        }
     }
 }

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,13 +25,16 @@ import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /// Sends what no tool and no client would send.
 ///
 /// `ask API [VERSION]`: a request in JSON with the names of the protocol's fields; those left out have their defaults.
-/// The answer is all that the response says.
+/// The answer is all that the response says. `id of TOPIC` stands for that id. `in-session` is as `ask`, but all such
+/// requests use one connection.
 public final class RawRequests {
     private static final ObjectMapper JSON = new ObjectMapper()
             .setVisibility(PropertyAccessor.ALL, Visibility.NONE)
@@ -38,12 +43,25 @@ public final class RawRequests {
                     .addDeserializer(Uuid.class, new UuidReader())
                     .addDeserializer(BaseRecords.class, new RecordsReader()));
 
+    private static final Pattern TOPIC_ID = Pattern.compile("id of ([\\w-]+)");
+
     private RawRequests() {}
 
     static Outcome ask(Side side, List<String> arguments, String json) throws IOException {
         try (var connection = new RawConnection(side.member(1).address())) {
-            return new Outcome(0, lines(ask(connection, arguments, json).data().toString()), "");
+            return askOn(connection, arguments, json);
         }
+    }
+
+    static Outcome askOn(RawConnection connection, List<String> arguments, String json) throws IOException {
+        Matcher topic = TOPIC_ID.matcher(json);
+        String filled = topic.find() ? topic.replaceAll(idOf(connection, topic.group(1))) : json;
+        return new Outcome(0, lines(ask(connection, arguments, filled).data().toString()), "");
+    }
+
+    private static String idOf(RawConnection connection, String topic) throws IOException {
+        MetadataResponse response = connection.ask(new MetadataRequest.Builder(List.of(topic), false).build());
+        return response.data().topics().find(topic).topicId().toString();
     }
 
     /// @param arguments the API, such as `list-offsets`, and perhaps a version
@@ -62,6 +80,7 @@ public final class RawRequests {
     /// if it has any.
     private static String lines(String answer) {
         return answer.replaceAll("(rrorCode=(?!0,)-?\\d+, errorMessage=)(null|'.*?'(?=, \\w+=|\\)))", "$1<why>")
+                .replaceAll("acknowledgeErrorMessage=(null|'.*?'), |, buffer=java[^]]+]", "")
                 .replaceAll("(?<=[\\[ ])(?=\\w+\\()", "\n")
                 .replaceAll("(?m)[\\]),]+ *$", "");
     }

@@ -13,6 +13,8 @@ enum Tools {
     DELETE_RECORDS("org.apache.kafka.tools.DeleteRecordsCommand", Address.FIRST),
     LOG_DIRS("org.apache.kafka.tools.LogDirsCommand", Address.FIRST),
     CONSUMER_GROUPS("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", Address.FIRST),
+    SHARE_GROUPS("org.apache.kafka.tools.consumer.group.ShareGroupCommand", Address.FIRST),
+    CONSOLE_SHARE_CONSUMER("org.apache.kafka.tools.consumer.ConsoleShareConsumer", Address.FIRST),
     GROUPS("org.apache.kafka.tools.GroupsCommand", Address.FIRST),
     DUMP_LOG("org.apache.kafka.tools.DumpLogSegments", Address.NONE),
     CONSOLE_PRODUCER("org.apache.kafka.tools.ConsoleProducer", Address.FIRST),

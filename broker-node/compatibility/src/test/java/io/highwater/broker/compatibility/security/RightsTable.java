@@ -100,10 +100,17 @@ record RightsTable(SecuredNode node, Admin admin) {
         try (var connection =
                 new RawConnection(trial.api().startsWith("controller ") ? node.controller() : node.open())) {
             SecuredNode.logIn(connection, trial.user());
+            if (trial.api().equals("share-acknowledge")) {
+                // It needs a session.
+                RawRequests.ask(
+                        connection,
+                        List.of("share-fetch"),
+                        "{\"groupId\": \"s\", \"memberId\": \"%s\"}".formatted(trial.user()));
+            }
             AbstractResponse response = RawRequests.ask(
                     connection,
                     List.of(trial.api().replace("controller ", "").split(" ")),
-                    trial.json().replace("$ID", topicId));
+                    trial.json().replace("$ID", topicId).replace("$USER", trial.user()));
             String text = response.data().toString().replace(topicId, "<id>").replace(trial.user(), "<user>");
             if (!Pattern.compile("(?<!Config)[eE]rrorCode=(29|30|31|53|65)\\b")
                     .matcher(text)

@@ -314,7 +314,7 @@ public final class GroupCoordinator {
                 switch (groups.find(groupId).map(Group::kind).orElse(null)) {
                     case ClassicGroup group -> classic.onSessionTimeout(group, memberId, nowMs);
                     case ConsumerGroup group -> consumer.onTimeout(group, memberId, nowMs);
-                    case ShareGroup group -> group.remove(memberId);
+                    case ShareGroup group -> group.remove(memberId, nowMs);
                     case null, default -> {}
                 }
             }

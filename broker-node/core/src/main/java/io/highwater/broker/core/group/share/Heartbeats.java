@@ -48,7 +48,7 @@ record Heartbeats(Surroundings around) {
             ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
         return group.membership().checkIdentity(request.memberId(), null).or(() -> {
             if (request.memberEpoch() == Progress.LEAVE) {
-                group.remove(request.memberId());
+                group.remove(request.memberId(), nowMs);
                 var response = new ShareGroupHeartbeatResponse()
                         .memberId(request.memberId())
                         .memberEpoch(Progress.LEAVE);

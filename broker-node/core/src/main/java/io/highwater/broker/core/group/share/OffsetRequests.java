@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Moves and deletes the start offsets of share groups that have no members.
 public final class OffsetRequests {
@@ -32,41 +33,32 @@ public final class OffsetRequests {
 
     /// Makes the group if it is new.
     public void alter(AlterShareGroupOffsetsRequest request, Caller caller, long nowMs) {
+        Function<ShareGroup, Optional<Refusal>> ifIdle =
+                group -> checkIdle(group).or(() -> alter(group, request, caller, nowMs));
+        around.withGroupOrNew(request.groupId(), caller, nowMs, ifIdle)
+                .ifPresent(refusal -> reply(caller, notAltered(refusal.error()).errorMessage(refusal.message())));
+    }
+
+    private Optional<Refusal> alter(
+            ShareGroup group, AlterShareGroupOffsetsRequest request, Caller caller, long nowMs) {
         var startOffsets = new TreeMap<Partition, Long>();
         var response = new AlterShareGroupOffsetsResponse();
         request.topics().forEach(topic -> response.responses().add(resolve(topic, startOffsets)));
-        around.withGroupOrNew(
-                        request.groupId(),
-                        caller,
-                        nowMs,
-                        group -> checkIdle(group).or(() -> {
-                            var added = startOffsets.keySet().stream()
-                                    .filter(one -> !group.register().all().contains(one))
-                                    .count();
-                            if (!around.groups().mayGrow(group.group(), Planner.PARTITION_BYTES * added)) {
-                                return Optional.of(Refusal.NO_MEMORY);
-                            }
-                            group.planner().raiseEpoch();
-                            group.register()
-                                    .change(
-                                            new StateChange(
-                                                    request.groupId(),
-                                                    group.roster().epoch(),
-                                                    startOffsets,
-                                                    List.of()),
-                                            error -> reply(
-                                                    caller,
-                                                    error == ErrorCode.NONE
-                                                            ? response
-                                                            : new AlterShareGroupOffsetsResponse()
-                                                                    .errorCode(error.code())));
-                            return Optional.empty();
-                        }))
-                .ifPresent(refusal -> reply(
-                        caller,
-                        new AlterShareGroupOffsetsResponse()
-                                .errorCode(refusal.error().code())
-                                .errorMessage(refusal.message())));
+        var register = group.register();
+        var added = startOffsets.keySet().stream()
+                .filter(one -> !register.all().contains(one))
+                .count();
+        if (!around.groups().mayGrow(group.group(), Planner.PARTITION_BYTES * added)) {
+            return Optional.of(Refusal.NO_MEMORY);
+        }
+        register.change(
+                new StateChange(request.groupId(), group.newStateEpoch(nowMs), startOffsets, List.of()),
+                error -> reply(caller, error == ErrorCode.NONE ? response : notAltered(error)));
+        return Optional.empty();
+    }
+
+    private static AlterShareGroupOffsetsResponse notAltered(ErrorCode error) {
+        return new AlterShareGroupOffsetsResponse().errorCode(error.code());
     }
 
     private AlterShareGroupOffsetsResponseTopic resolve(
@@ -91,34 +83,21 @@ public final class OffsetRequests {
     }
 
     public void delete(DeleteShareGroupOffsetsRequest request, Caller caller) {
-        around.withGroup(
-                        request.groupId(),
-                        group -> checkIdle(group).or(() -> {
-                            var deletions = new TreeSet<Partition>();
-                            var response = new DeleteShareGroupOffsetsResponse();
-                            request.topics()
-                                    .forEach(topic ->
-                                            response.responses().add(resolve(group, topic.topicName(), deletions)));
-                            group.register()
-                                    .change(
-                                            new StateChange(
-                                                    request.groupId(),
-                                                    group.roster().epoch(),
-                                                    Map.of(),
-                                                    List.copyOf(deletions)),
-                                            error -> reply(
-                                                    caller,
-                                                    error == ErrorCode.NONE
-                                                            ? response
-                                                            : new DeleteShareGroupOffsetsResponse()
-                                                                    .errorCode(error.code())));
-                            return Optional.empty();
-                        }))
-                .ifPresent(refusal -> reply(
-                        caller,
-                        new DeleteShareGroupOffsetsResponse()
-                                .errorCode(refusal.error().code())
-                                .errorMessage(refusal.message())));
+        around.withGroup(request.groupId(), group -> checkIdle(group).or(() -> delete(group, request, caller)))
+                .ifPresent(refusal -> reply(caller, notDeleted(refusal.error()).errorMessage(refusal.message())));
+    }
+
+    private Optional<Refusal> delete(ShareGroup group, DeleteShareGroupOffsetsRequest request, Caller caller) {
+        var deletions = new TreeSet<Partition>();
+        var response = new DeleteShareGroupOffsetsResponse();
+        request.topics().forEach(topic -> response.responses().add(resolve(group, topic.topicName(), deletions)));
+        var change = new StateChange(request.groupId(), group.roster().epoch(), Map.of(), List.copyOf(deletions));
+        group.register().change(change, error -> reply(caller, error == ErrorCode.NONE ? response : notDeleted(error)));
+        return Optional.empty();
+    }
+
+    private static DeleteShareGroupOffsetsResponse notDeleted(ErrorCode error) {
+        return new DeleteShareGroupOffsetsResponse().errorCode(error.code());
     }
 
     private DeleteShareGroupOffsetsResponseTopic resolve(ShareGroup group, String name, Set<Partition> deletions) {

@@ -28,6 +28,7 @@ final class PartitionRegister {
     private final Group group;
     private final Surroundings around;
     private final NavigableMap<Partition, Phase> phases = new TreeMap<>();
+    private int lastStateEpoch;
     private boolean isBusy;
     /// Goes on when the share coordinators have answered.
     private @Nullable Consumer<ErrorCode> waiting;
@@ -57,6 +58,11 @@ final class PartitionRegister {
 
     boolean isInitialized(Partition partition) {
         return phases.get(partition) == Phase.INITIALIZED;
+    }
+
+    /// No change has had a higher one.
+    int lastStateEpoch() {
+        return lastStateEpoch;
     }
 
     boolean isBusy() {
@@ -89,6 +95,7 @@ final class PartitionRegister {
     /// @param then hears the outcome, never before this has returned
     void change(StateChange change, Consumer<ErrorCode> then) {
         isBusy = true;
+        lastStateEpoch = change.stateEpoch();
         change.startOffsets().keySet().forEach(partition -> phases.putIfAbsent(partition, Phase.INITIALIZING));
         change.deletions().forEach(partition -> phases.put(partition, Phase.DELETING));
         Consumer<ErrorCode> end = error -> {
@@ -161,7 +168,8 @@ final class PartitionRegister {
                 .forEach(partition -> phases.put(partition, phase));
     }
 
-    void onLoaded() {
+    void onLoaded(int groupEpoch) {
+        lastStateEpoch = groupEpoch;
         topicsIn(Phase.DELETING).stream()
                 .flatMap(topic -> around.topics().withId(topic.topicId()).stream())
                 .flatMap(PartitionRegister::partitionsOf)

@@ -94,7 +94,7 @@ public final class ShareGroup implements GroupKind {
 
     /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
     public void onLoaded(long nowMs) {
-        register.onLoaded();
+        register.onLoaded(roster.epoch());
         membership.onLoaded();
         membership.startDeadlines(_ -> settings().sessionTimeoutMs(), nowMs);
     }
@@ -104,11 +104,26 @@ public final class ShareGroup implements GroupKind {
     }
 
     /// A member has left or timed out.
-    public void remove(String memberId) {
+    public void remove(String memberId, long nowMs) {
         roster.member(memberId).ifPresent(member -> {
             membership.remove(member);
-            planner.raiseEpoch();
+            raiseEpoch(nowMs);
         });
+    }
+
+    /// A state epoch that no change has had. It must not exceed the group's epoch, or Apache Kafka would be fenced.
+    int newStateEpoch(long nowMs) {
+        if (register.lastStateEpoch() >= roster.epoch()) {
+            raiseEpoch(nowMs);
+        }
+        return roster.epoch();
+    }
+
+    private void raiseEpoch(long nowMs) {
+        planner.raiseEpoch();
+        if (isEmpty()) {
+            membership.setTargets(Map.of(), nowMs);
+        }
     }
 
     // ---- committed offsets

@@ -92,7 +92,9 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
 
     private CompletionStage<FindCoordinatorResponse> ofSharePartitions(Call call, List<String> keys) {
         if (!call.rights().allow(AclOperation.CLUSTER_ACTION)) {
-            return refuse(call, keys, ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+            ErrorCode denied = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+            return CompletableFuture.completedFuture(
+                    respond(call, keys, key -> none(call, key, denied).errorMessage(denied.message())));
         }
         if (!keys.stream().allMatch(SHARE_KEY.asMatchPredicate())) {
             return refuse(call, keys, ErrorCode.INVALID_REQUEST);

@@ -4,8 +4,10 @@ import static io.highwater.broker.core.controller.security.AclOperation.READ;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
+import io.highwater.broker.core.controller.TopicImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.AlterShareGroupOffsetsRequest;
 import io.highwater.broker.protocol.message.AlterShareGroupOffsetsResponse;
 import io.highwater.broker.protocol.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponsePartition;
@@ -13,6 +15,7 @@ import io.highwater.broker.protocol.message.AlterShareGroupOffsetsResponse.Alter
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.group.Groups;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Sets where a share group without members begins.
-record AlterShareGroupOffsetsHandler(Groups groups)
+record AlterShareGroupOffsetsHandler(Groups groups, ClusterMetadata metadata)
         implements Handler<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> {
     private static final Api<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> API =
             Api.of(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, AlterShareGroupOffsetsRequest::read);
@@ -32,8 +35,8 @@ record AlterShareGroupOffsetsHandler(Groups groups)
 
     @Override
     public CompletionStage<AlterShareGroupOffsetsResponse> handle(Call call, AlterShareGroupOffsetsRequest request) {
-        Function<ErrorCode, AlterShareGroupOffsetsResponse> refused =
-                error -> new AlterShareGroupOffsetsResponse().errorCode(call.code(error));
+        Function<ErrorCode, AlterShareGroupOffsetsResponse> refused = error ->
+                new AlterShareGroupOffsetsResponse().errorCode(call.code(error)).errorMessage(error.message());
         if (!call.may(READ, GROUP, request.groupId())) {
             return CompletableFuture.completedFuture(refused.apply(ErrorCode.GROUP_AUTHORIZATION_FAILED));
         }
@@ -48,10 +51,15 @@ record AlterShareGroupOffsetsHandler(Groups groups)
             } else {
                 denied.add(new AlterShareGroupOffsetsResponseTopic()
                         .topicName(topic.topicName())
+                        .topicId(metadata.image()
+                                .topic(topic.topicName())
+                                .map(TopicImage::id)
+                                .orElse(Uuid.ZERO))
                         .partitions(topic.partitions().stream()
                                 .map(one -> new AlterShareGroupOffsetsResponsePartition()
                                         .partitionIndex(one.partitionIndex())
-                                        .errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED)))
+                                        .errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED))
+                                        .errorMessage(ErrorCode.TOPIC_AUTHORIZATION_FAILED.message()))
                                 .toList()));
             }
         }

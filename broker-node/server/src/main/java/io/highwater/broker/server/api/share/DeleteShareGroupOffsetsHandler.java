@@ -33,8 +33,9 @@ record DeleteShareGroupOffsetsHandler(Groups groups)
 
     @Override
     public CompletionStage<DeleteShareGroupOffsetsResponse> handle(Call call, DeleteShareGroupOffsetsRequest request) {
-        Function<ErrorCode, DeleteShareGroupOffsetsResponse> refused =
-                error -> new DeleteShareGroupOffsetsResponse().errorCode(call.code(error));
+        Function<ErrorCode, DeleteShareGroupOffsetsResponse> refused = error -> new DeleteShareGroupOffsetsResponse()
+                .errorCode(call.code(error))
+                .errorMessage(error.message());
         if (!call.may(DELETE, GROUP, request.groupId())) {
             return CompletableFuture.completedFuture(refused.apply(ErrorCode.GROUP_AUTHORIZATION_FAILED));
         }
@@ -49,7 +50,8 @@ record DeleteShareGroupOffsetsHandler(Groups groups)
             } else {
                 denied.add(new DeleteShareGroupOffsetsResponseTopic()
                         .topicName(topic.topicName())
-                        .errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
+                        .errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED))
+                        .errorMessage(ErrorCode.TOPIC_AUTHORIZATION_FAILED.message()));
             }
         }
         return ShareApis.ask(

@@ -101,19 +101,27 @@ record DescribeShareGroupOffsetsHandler(Groups groups, ClusterMetadata metadata)
                         .forEach(index -> keys.add(new SharePartitionKey(
                                 answer.groupId(), known.get().id(), index)));
             } else {
-                short code = call.code(isAllowed ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED);
                 answer.topics()
-                        .add(new DescribeShareGroupOffsetsResponseTopic()
-                                .topicName(topic.topicName())
-                                .partitions(Entries.lazily(
-                                        topic.partitions(),
-                                        index -> new DescribeShareGroupOffsetsResponsePartition()
-                                                .partitionIndex(index)
-                                                .startOffset(ShareState.UNKNOWN)
-                                                .errorCode(code))));
+                        .add(withoutOffsets(
+                                call, topic, isAllowed ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED));
             }
         }
         return keys;
+    }
+
+    private static DescribeShareGroupOffsetsResponseTopic withoutOffsets(
+            Call call, DescribeShareGroupOffsetsRequestTopic topic, ErrorCode error) {
+        short code = call.code(error);
+        var partitions = Entries.lazily(
+                topic.partitions(),
+                index -> new DescribeShareGroupOffsetsResponsePartition()
+                        .partitionIndex(index)
+                        .startOffset(ShareState.UNKNOWN)
+                        .errorCode(code)
+                        .errorMessage(ShareApis.message(error)));
+        return new DescribeShareGroupOffsetsResponseTopic()
+                .topicName(topic.topicName())
+                .partitions(partitions);
     }
 
     /// A state that cannot be read fails the group, so that the tool asks again instead of showing no offset.

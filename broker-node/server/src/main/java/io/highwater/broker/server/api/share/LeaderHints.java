@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Tells a client that has asked the wrong node which one leads now (KIP-951). For one answer.
 final class LeaderHints {
-    private static final Hint NONE = new Hint(-1, -1);
+    private static final Hint UNKNOWN = new Hint(-1, -1);
+    /// As Apache Kafka leaves the fields where clients do not read them.
+    private static final Hint UNUSED = new Hint(0, 0);
 
     private final MetadataImage image;
     private final String listener;
@@ -35,8 +37,8 @@ final class LeaderHints {
                 ? image.topic(key.topicId())
                         .flatMap(topic -> topic.partition(key.partition()))
                         .flatMap(this::hint)
-                        .orElse(NONE)
-                : NONE;
+                        .orElse(UNKNOWN)
+                : UNUSED;
     }
 
     private Optional<Hint> hint(PartitionImage partition) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// All handlers of share groups, and their way to a group's coordinator.
 public final class ShareApis {
@@ -28,9 +29,14 @@ public final class ShareApis {
                 new ShareAcknowledgeHandler(node, sessions),
                 new ShareGroupDescribeHandler(groups),
                 new DescribeShareGroupOffsetsHandler(groups, node.metadata()),
-                new AlterShareGroupOffsetsHandler(groups),
+                new AlterShareGroupOffsetsHandler(groups, node.metadata()),
                 new DeleteShareGroupOffsetsHandler(groups)));
         return all;
+    }
+
+    /// For the `errorMessage` of an answer.
+    static @Nullable String message(ErrorCode error) {
+        return error == ErrorCode.NONE ? null : error.message();
     }
 
     /// As [Groups#read], if the cluster has share groups. Only a coordinator says that it has not: a node that is

@@ -38,6 +38,9 @@ import java.util.function.Function;
 
 /// What other nodes ask the share coordinators of this one. All of it needs the right to act as a node.
 record StateApis(ShareStates states) {
+    private static final StateResult DENIED = new StateResult(
+            ErrorCode.CLUSTER_AUTHORIZATION_FAILED, new ShareState(0, 0, 0, ShareState.UNKNOWN, List.of()));
+
     private record Answering<Q extends Message, R extends Message>(
             Api<Q, R> api, BiFunction<Call, Q, CompletionStage<R>> answer) implements Handler<Q, R> {
         @Override
@@ -86,7 +89,8 @@ record StateApis(ShareStates states) {
         return ask(call, key, new StateRequest.Initialize(asked.stateEpoch(), asked.startOffset()))
                 .thenApply(result -> new InitializeShareGroupStateResponse.PartitionResult()
                         .partition(key.partition())
-                        .errorCode(call.code(result.error())));
+                        .errorCode(call.code(result.error()))
+                        .errorMessage(ShareApis.message(result.error())));
     }
 
     private CompletionStage<ReadShareGroupStateResponse> readAll(Call call, ReadShareGroupStateRequest request) {
@@ -111,6 +115,7 @@ record StateApis(ShareStates states) {
                 .thenApply(result -> new ReadShareGroupStateResponse.PartitionResult()
                         .partition(key.partition())
                         .errorCode(call.code(result.error()))
+                        .errorMessage(ShareApis.message(result.error()))
                         .stateEpoch(result.state().stateEpoch())
                         .startOffset(result.state().startOffset())
                         .stateBatches(Entries.lazily(
@@ -149,7 +154,8 @@ record StateApis(ShareStates states) {
         return ask(call, key, new StateRequest.Write(change))
                 .thenApply(result -> new WriteShareGroupStateResponse.PartitionResult()
                         .partition(key.partition())
-                        .errorCode(call.code(result.error())));
+                        .errorCode(call.code(result.error()))
+                        .errorMessage(ShareApis.message(result.error())));
     }
 
     private CompletionStage<DeleteShareGroupStateResponse> deleteAll(Call call, DeleteShareGroupStateRequest request) {
@@ -171,7 +177,8 @@ record StateApis(ShareStates states) {
         return ask(call, key, new StateRequest.Delete())
                 .thenApply(result -> new DeleteShareGroupStateResponse.PartitionResult()
                         .partition(key.partition())
-                        .errorCode(call.code(result.error())));
+                        .errorCode(call.code(result.error()))
+                        .errorMessage(ShareApis.message(result.error())));
     }
 
     private CompletionStage<ReadShareGroupStateSummaryResponse> summarizeAll(
@@ -196,6 +203,7 @@ record StateApis(ShareStates states) {
                 .thenApply(result -> new ReadShareGroupStateSummaryResponse.PartitionResult()
                         .partition(key.partition())
                         .errorCode(call.code(result.error()))
+                        .errorMessage(ShareApis.message(result.error()))
                         .stateEpoch(result.state().stateEpoch())
                         .leaderEpoch(Math.max(0, result.state().leaderEpoch()))
                         .startOffset(result.state().startOffset())
@@ -205,7 +213,7 @@ record StateApis(ShareStates states) {
     private CompletionStage<StateResult> ask(Call call, SharePartitionKey key, StateRequest request) {
         return call.rights().allow(AclOperation.CLUSTER_ACTION)
                 ? states.askHere(key, request)
-                : CompletableFuture.completedFuture(StateResult.of(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+                : CompletableFuture.completedFuture(DENIED);
     }
 
     private static <P, T> CompletionStage<List<T>> each(
