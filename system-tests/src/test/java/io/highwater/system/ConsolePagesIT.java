@@ -18,11 +18,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -293,6 +296,29 @@ class ConsolePagesIT {
             assertThat(keys).hasSize(45).doesNotHaveDuplicates().allMatch(key -> key.startsWith("größe-"));
         } finally {
             admin.deleteTopics(List.of(topic)).all().get();
+        }
+    }
+
+    @Test
+    void aShareGroupShowsItsStartAndWhereItsDeadLettersGo() throws Exception {
+        var deadLetters = new AlterConfigOp(
+                new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.orders"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "packers"), List.of(deadLetters)))
+                .all()
+                .get();
+        admin.alterShareGroupOffsets("packers", Map.of(new TopicPartition("orders_events", 0), 0L))
+                .all()
+                .get();
+        try {
+            page.navigate("/cluster/group?name=packers");
+
+            assertThat(page.locator("#offsets th").nth(1)).hasText("Start");
+            assertThat(page.locator("#offsets a")).hasText("orders_events-0");
+            assertThat(page.locator("#delivery td")).hasText(new String[] {"dlq.orders", "5", "30000 ms", "none"});
+            browser.inspect(page);
+        } finally {
+            admin.deleteShareGroups(List.of("packers")).all().get();
         }
     }
 

@@ -108,7 +108,9 @@ record Account(String process, String role, List<String> reads, List<String> dec
     /// It sees everything, and writes its audit and the topics to which dead letters go back.
     private List<AclBinding> ofConsole() {
         var acls = new ArrayList<>(onTopic("*", AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
-        acls.add(allow(new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL), AclOperation.DESCRIBE));
+        var groups = new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL);
+        acls.add(allow(groups, AclOperation.DESCRIBE));
+        acls.add(allow(groups, AclOperation.DESCRIBE_CONFIGS));
         var cluster = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
         acls.add(allow(cluster, AclOperation.DESCRIBE));
         acls.add(allow(cluster, AclOperation.DESCRIBE_CONFIGS));

@@ -3,6 +3,7 @@ package io.highwater.console.kafka.group;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupState;
@@ -35,6 +36,10 @@ public record Group(GroupListing listing, List<Position> positions, String probl
         return type == GroupType.CLASSIC && !listing.protocol().isEmpty()
                 ? "%s (%s)".formatted(type, listing.protocol())
                 : type.toString();
+    }
+
+    public boolean isShared() {
+        return listing.type().equals(Optional.of(GroupType.SHARE));
     }
 
     public String state() {
@@ -72,7 +77,10 @@ public record Group(GroupListing listing, List<Position> positions, String probl
     public String cause() {
         return switch (listing.groupState().orElse(GroupState.UNKNOWN)) {
             case EMPTY, DEAD -> "It has no member: its service is down.";
-            case STABLE, UNKNOWN -> "Its members are slow, wait for their database, or fail on a record.";
+            case STABLE, UNKNOWN ->
+                isShared()
+                        ? "Its members are slow or fail on a record, or its dead letters cannot be written."
+                        : "Its members are slow, wait for their database, or fail on a record.";
             default -> "It is rebalancing.";
         };
     }

@@ -96,6 +96,10 @@ public final class Groups {
         return clients.admin(admin -> Member.of(admin, listing(name)));
     }
 
+    public DeliveryRules deliveryRules(String name) {
+        return clients.admin(admin -> DeliveryRules.of(admin, name));
+    }
+
     private GroupListing listing(String name) {
         return listings().stream()
                 .filter(group -> group.groupId().equals(name))
@@ -160,7 +164,8 @@ public final class Groups {
         var left = new HashMap<TopicPartition, Range>();
         commits.offsets().forEach((id, offset) -> {
             Long end = ends.get(id);
-            if (end != null && offset < end) {
+            // On Apache Kafka, the start of a share group that has finished everything is before the end.
+            if (end != null && offset < end && commits.lags().getOrDefault(id, 1L) > 0) {
                 left.put(id, new Range(offset, end));
             } else if (end != null) {
                 ages.put(id, Duration.ZERO);

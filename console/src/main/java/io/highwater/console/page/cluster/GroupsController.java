@@ -37,7 +37,14 @@ final class GroupsController {
         var members = readings.start(() -> Slice.of(groups.members(name), 1), "members", name);
         var details =
                 readings.start(() -> details(name, page), "group", name, page).required();
-        return new ModelAndView("cluster/groups/group", Map.of("name", name, "details", details, "members", members));
+        Details known = details.content();
+        boolean isShared = known != null && known.group.isShared();
+        var view = new ModelAndView(
+                "cluster/groups/group",
+                Map.of("name", name, "details", details, "members", members, "isShared", isShared));
+        return isShared
+                ? view.addObject("rules", readings.start(() -> groups.deliveryRules(name), "rules", name))
+                : view;
     }
 
     private Details details(String name, int page) {
