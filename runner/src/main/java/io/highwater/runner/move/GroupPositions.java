@@ -23,7 +23,10 @@ record GroupPositions(Admin source, Admin target, TopicMirror mirror) {
     Map<String, Long> carryOver(Map<TopicPartition, Long> ends) throws ExecutionException, InterruptedException {
         var left = new HashMap<String, Long>();
         for (var group : source.listGroups().all().get()) {
-            Map<TopicPartition, OffsetAndMetadata> positions = committed(source, group.groupId());
+            Map<TopicPartition, OffsetAndMetadata> positions = committed(source, group);
+            if (ShareGroups.includes(group)) {
+                ShareGroups.copySettings(source, target, group.groupId());
+            }
             positions.keySet().retainAll(ends.keySet());
             if (!positions.isEmpty()) {
                 var offsets = new HashMap<TopicPartition, Long>();
@@ -31,15 +34,22 @@ record GroupPositions(Admin source, Admin target, TopicMirror mirror) {
                 Map<TopicPartition, Long> unhandled = mirror.countFrom(offsets);
                 positions.replaceAll((partition, position) -> new OffsetAndMetadata(
                         ends.getOrDefault(partition, 0L) - unhandled.getOrDefault(partition, 0L), position.metadata()));
-                target.alterConsumerGroupOffsets(group.groupId(), positions)
-                        .all()
-                        .get();
+                commit(group, positions);
                 left.put(
                         group.groupId(),
                         unhandled.values().stream().mapToLong(Long::longValue).sum());
             }
         }
         return left;
+    }
+
+    private void commit(GroupListing group, Map<TopicPartition, OffsetAndMetadata> positions)
+            throws ExecutionException, InterruptedException {
+        if (ShareGroups.includes(group)) {
+            ShareGroups.setStarts(target, group.groupId(), positions);
+        } else {
+            target.alterConsumerGroupOffsets(group.groupId(), positions).all().get();
+        }
     }
 
     /// Why the target would not take the positions: it refuses them for a group that has members.
@@ -57,10 +67,13 @@ record GroupPositions(Admin source, Admin target, TopicMirror mirror) {
     }
 
     /// What a group has committed, by partition.
-    static Map<TopicPartition, OffsetAndMetadata> committed(Admin source, String group)
+    static Map<TopicPartition, OffsetAndMetadata> committed(Admin source, GroupListing group)
             throws ExecutionException, InterruptedException {
+        if (ShareGroups.includes(group)) {
+            return ShareGroups.starts(source, group.groupId());
+        }
         var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
-        source.listConsumerGroupOffsets(group)
+        source.listConsumerGroupOffsets(group.groupId())
                 .partitionsToOffsetAndMetadata()
                 .get()
                 .forEach((partition, position) -> {

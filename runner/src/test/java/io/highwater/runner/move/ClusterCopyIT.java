@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -23,6 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ClusterCopyIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
+    private static final ConfigResource QUEUE = new ConfigResource(ConfigResource.Type.GROUP, "packers");
 
     @TempDir
     static Path directory;
@@ -71,6 +76,7 @@ class ClusterCopyIT {
             copy.copy();
             send(5, 8);
             commit("shop", 6);
+            shareFrom(3);
 
             copy.finish();
         }
@@ -84,6 +90,16 @@ class ClusterCopyIT {
             assertThat(message.headers().lastHeader("ce_id").value()).isEqualTo(message.value());
         });
         assertThat(committed("shop")).isEqualTo(6);
+        try (var admin = Admin.create(to.properties())) {
+            assertThat(ShareGroups.starts(admin, QUEUE.name())).isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(3)));
+            assertThat(admin.describeConfigs(List.of(QUEUE))
+                            .all()
+                            .get()
+                            .get(QUEUE)
+                            .get("share.isolation.level")
+                            .value())
+                    .isEqualTo("read_committed");
+        }
         assertThat(said).contains("group shop goes on where it was, with 2 records to handle");
         assertThatThrownBy(() -> ClusterCopy.open(from, to, (short) -1, said::add))
                 .isInstanceOf(PlatformException.class)
@@ -120,6 +136,20 @@ class ClusterCopyIT {
     private static void commit(String group, long offset) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", source.bootstrapServers()))) {
             admin.alterConsumerGroupOffsets(group, Map.of(ORDERS, new OffsetAndMetadata(offset)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private static void shareFrom(long offset) throws Exception {
+        var settings = Stream.of(
+                        new ConfigEntry("share.isolation.level", "read_committed"),
+                        new ConfigEntry("highwater.share.release.backoff.ms", "100"))
+                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                .toList();
+        try (var admin = Admin.create(from.properties())) {
+            admin.incrementalAlterConfigs(Map.of(QUEUE, settings)).all().get();
+            admin.alterShareGroupOffsets(QUEUE.name(), Map.of(ORDERS, offset))
                     .all()
                     .get();
         }
