@@ -35,6 +35,7 @@
     <module>examples/loyalty-service</module>
     <module>examples/tested-with-kit</module>
     <module>examples/trip-saga</module>
+    <module>examples/work-queue</module>
     <module>examples/tutorial</module>
     <module>console</module>
     <module>application-host</module>
