@@ -18,6 +18,11 @@ public record ShareState(
         return new ShareState(stateEpoch, UNKNOWN, startOffset, startOffset < 0 ? UNKNOWN : 0, List.of());
     }
 
+    /// A change that says nothing, and is fenced like this one.
+    public ShareState onlyEpochs() {
+        return new ShareState(stateEpoch, leaderEpoch, UNKNOWN, UNKNOWN, List.of());
+    }
+
     /// How many offsets before `endOffset` are not finished, or [#UNKNOWN] (KIP-1226).
     public long lag(long endOffset) {
         return startOffset < 0 || finishedCount < 0 ? UNKNOWN : Math.max(0, endOffset - startOffset - finishedCount);

@@ -8,6 +8,7 @@ import io.highwater.broker.core.share.state.StateRequest;
 import io.highwater.broker.core.share.state.StateResult;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.DeleteShareGroupStateRequest;
 import io.highwater.broker.protocol.message.DeleteShareGroupStateResponse;
 import io.highwater.broker.protocol.message.DeleteShareGroupStateResponse.DeleteStateResult;
@@ -30,17 +31,15 @@ import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.shard.Gather;
 import io.highwater.broker.server.runtime.share.ShareStates;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// What other nodes ask the share coordinators of this one. All of it needs the right to act as a node.
 record StateApis(ShareStates states) {
-    private static final StateResult DENIED = new StateResult(
-            ErrorCode.CLUSTER_AUTHORIZATION_FAILED, new ShareState(0, 0, 0, ShareState.UNKNOWN, List.of()));
-
     private record Answering<Q extends Message, R extends Message>(
             Api<Q, R> api, BiFunction<Call, Q, CompletionStage<R>> answer) implements Handler<Q, R> {
         @Override
@@ -53,171 +52,187 @@ record StateApis(ShareStates states) {
         return List.of(
                 new Answering<>(
                         Api.of(ApiKey.INITIALIZE_SHARE_GROUP_STATE, 0, 0, InitializeShareGroupStateRequest::read),
-                        this::initializeAll),
+                        this::initialize),
                 new Answering<>(
-                        Api.of(ApiKey.READ_SHARE_GROUP_STATE, 0, 0, ReadShareGroupStateRequest::read), this::readAll),
+                        Api.of(ApiKey.READ_SHARE_GROUP_STATE, 0, 0, ReadShareGroupStateRequest::read), this::read),
                 new Answering<>(
-                        Api.of(ApiKey.WRITE_SHARE_GROUP_STATE, 0, 1, WriteShareGroupStateRequest::read),
-                        this::writeAll),
+                        Api.of(ApiKey.WRITE_SHARE_GROUP_STATE, 0, 1, WriteShareGroupStateRequest::read), this::write),
                 new Answering<>(
                         Api.of(ApiKey.DELETE_SHARE_GROUP_STATE, 0, 0, DeleteShareGroupStateRequest::read),
-                        this::deleteAll),
+                        this::delete),
                 new Answering<>(
                         Api.of(ApiKey.READ_SHARE_GROUP_STATE_SUMMARY, 0, 1, ReadShareGroupStateSummaryRequest::read),
-                        this::summarizeAll));
+                        this::summarize));
     }
 
-    private CompletionStage<InitializeShareGroupStateResponse> initializeAll(
+    private CompletionStage<InitializeShareGroupStateResponse> initialize(
             Call call, InitializeShareGroupStateRequest request) {
-        return each(
-                        call,
-                        request.topics(),
-                        topic -> each(
-                                        call,
-                                        topic.partitions(),
-                                        one -> initialize(
-                                                call,
-                                                new SharePartitionKey(
-                                                        request.groupId(), topic.topicId(), one.partition()),
-                                                one))
-                                .thenApply(new InitializeStateResult().topicId(topic.topicId())::partitions))
-                .thenApply(new InitializeShareGroupStateResponse()::results);
+        var response = new InitializeShareGroupStateResponse();
+        var questions = new Questions(call, request.groupId());
+        for (var topic : request.topics()) {
+            var results = new InitializeStateResult().topicId(topic.topicId());
+            response.results().add(results);
+            for (var asked : topic.partitions()) {
+                var answer = new InitializeShareGroupStateResponse.PartitionResult().partition(asked.partition());
+                results.partitions().add(answer);
+                var question = new StateRequest.Initialize(asked.stateEpoch(), asked.startOffset());
+                questions.ask(
+                        topic.topicId(),
+                        asked.partition(),
+                        question,
+                        (code, message, _) -> answer.errorCode(code).errorMessage(message));
+            }
+        }
+        return questions.whenAnswered(response);
     }
 
-    private CompletionStage<InitializeShareGroupStateResponse.PartitionResult> initialize(
-            Call call, SharePartitionKey key, InitializeShareGroupStateRequest.PartitionData asked) {
-        return ask(call, key, new StateRequest.Initialize(asked.stateEpoch(), asked.startOffset()))
-                .thenApply(result -> new InitializeShareGroupStateResponse.PartitionResult()
-                        .partition(key.partition())
-                        .errorCode(call.code(result.error()))
-                        .errorMessage(ShareApis.message(result.error())));
+    private CompletionStage<ReadShareGroupStateResponse> read(Call call, ReadShareGroupStateRequest request) {
+        var response = new ReadShareGroupStateResponse();
+        var questions = new Questions(call, request.groupId());
+        for (var topic : request.topics()) {
+            var results = new ReadStateResult().topicId(topic.topicId());
+            response.results().add(results);
+            for (var asked : topic.partitions()) {
+                var answer = new ReadShareGroupStateResponse.PartitionResult().partition(asked.partition());
+                results.partitions().add(answer);
+                var question = new StateRequest.Read(asked.leaderEpoch());
+                questions.ask(
+                        topic.topicId(),
+                        asked.partition(),
+                        question,
+                        (code, message, state) ->
+                                fill(answer, state).errorCode(code).errorMessage(message));
+            }
+        }
+        return questions.whenAnswered(response);
     }
 
-    private CompletionStage<ReadShareGroupStateResponse> readAll(Call call, ReadShareGroupStateRequest request) {
-        return each(
-                        call,
-                        request.topics(),
-                        topic -> each(
-                                        call,
-                                        topic.partitions(),
-                                        one -> read(
-                                                call,
-                                                new SharePartitionKey(
-                                                        request.groupId(), topic.topicId(), one.partition()),
-                                                one))
-                                .thenApply(new ReadStateResult().topicId(topic.topicId())::partitions))
-                .thenApply(new ReadShareGroupStateResponse()::results);
+    private CompletionStage<WriteShareGroupStateResponse> write(Call call, WriteShareGroupStateRequest request) {
+        var response = new WriteShareGroupStateResponse();
+        var questions = new Questions(call, request.groupId());
+        for (var topic : request.topics()) {
+            var results = new WriteStateResult().topicId(topic.topicId());
+            response.results().add(results);
+            for (var asked : topic.partitions()) {
+                var answer = new WriteShareGroupStateResponse.PartitionResult().partition(asked.partition());
+                results.partitions().add(answer);
+                var question = new StateRequest.Write(change(asked));
+                questions.ask(
+                        topic.topicId(),
+                        asked.partition(),
+                        question,
+                        (code, message, _) -> answer.errorCode(code).errorMessage(message));
+            }
+        }
+        return questions.whenAnswered(response);
     }
 
-    private CompletionStage<ReadShareGroupStateResponse.PartitionResult> read(
-            Call call, SharePartitionKey key, ReadShareGroupStateRequest.PartitionData asked) {
-        return ask(call, key, new StateRequest.Read(asked.leaderEpoch()))
-                .thenApply(result -> new ReadShareGroupStateResponse.PartitionResult()
-                        .partition(key.partition())
-                        .errorCode(call.code(result.error()))
-                        .errorMessage(ShareApis.message(result.error()))
-                        .stateEpoch(result.state().stateEpoch())
-                        .startOffset(result.state().startOffset())
-                        .stateBatches(Entries.lazily(
-                                result.state().batches(),
-                                batch -> new ReadShareGroupStateResponse.StateBatch()
-                                        .firstOffset(batch.firstOffset())
-                                        .lastOffset(batch.lastOffset())
-                                        .deliveryState(batch.state())
-                                        .deliveryCount(batch.deliveryCount()))));
+    private CompletionStage<DeleteShareGroupStateResponse> delete(Call call, DeleteShareGroupStateRequest request) {
+        var response = new DeleteShareGroupStateResponse();
+        var questions = new Questions(call, request.groupId());
+        for (var topic : request.topics()) {
+            var results = new DeleteStateResult().topicId(topic.topicId());
+            response.results().add(results);
+            for (var asked : topic.partitions()) {
+                var answer = new DeleteShareGroupStateResponse.PartitionResult().partition(asked.partition());
+                results.partitions().add(answer);
+                var question = new StateRequest.Delete();
+                questions.ask(
+                        topic.topicId(),
+                        asked.partition(),
+                        question,
+                        (code, message, _) -> answer.errorCode(code).errorMessage(message));
+            }
+        }
+        return questions.whenAnswered(response);
     }
 
-    private CompletionStage<WriteShareGroupStateResponse> writeAll(Call call, WriteShareGroupStateRequest request) {
-        return each(
-                        call,
-                        request.topics(),
-                        topic -> each(
-                                        call,
-                                        topic.partitions(),
-                                        one -> write(
-                                                call,
-                                                new SharePartitionKey(
-                                                        request.groupId(), topic.topicId(), one.partition()),
-                                                one))
-                                .thenApply(new WriteStateResult().topicId(topic.topicId())::partitions))
-                .thenApply(new WriteShareGroupStateResponse()::results);
+    private CompletionStage<ReadShareGroupStateSummaryResponse> summarize(
+            Call call, ReadShareGroupStateSummaryRequest request) {
+        var response = new ReadShareGroupStateSummaryResponse();
+        var questions = new Questions(call, request.groupId());
+        for (var topic : request.topics()) {
+            var results = new ReadStateSummaryResult().topicId(topic.topicId());
+            response.results().add(results);
+            for (var asked : topic.partitions()) {
+                var answer = new ReadShareGroupStateSummaryResponse.PartitionResult().partition(asked.partition());
+                results.partitions().add(answer);
+                var question = new StateRequest.Summarize();
+                questions.ask(
+                        topic.topicId(),
+                        asked.partition(),
+                        question,
+                        (code, message, state) ->
+                                fill(answer, state).errorCode(code).errorMessage(message));
+            }
+        }
+        return questions.whenAnswered(response);
     }
 
-    private CompletionStage<WriteShareGroupStateResponse.PartitionResult> write(
-            Call call, SharePartitionKey key, WriteShareGroupStateRequest.PartitionData asked) {
+    private static ShareState change(WriteShareGroupStateRequest.PartitionData asked) {
         var batches = asked.stateBatches().stream()
                 .map(one ->
                         new StateBatch(one.firstOffset(), one.lastOffset(), one.deliveryState(), one.deliveryCount()))
                 .toList();
-        var change = new ShareState(
+        return new ShareState(
                 asked.stateEpoch(), asked.leaderEpoch(), asked.startOffset(), asked.deliveryCompleteCount(), batches);
-        return ask(call, key, new StateRequest.Write(change))
-                .thenApply(result -> new WriteShareGroupStateResponse.PartitionResult()
-                        .partition(key.partition())
-                        .errorCode(call.code(result.error()))
-                        .errorMessage(ShareApis.message(result.error())));
     }
 
-    private CompletionStage<DeleteShareGroupStateResponse> deleteAll(Call call, DeleteShareGroupStateRequest request) {
-        return each(
-                        call,
-                        request.topics(),
-                        topic -> each(
-                                        call,
-                                        topic.partitions(),
-                                        one -> delete(
-                                                call,
-                                                new SharePartitionKey(
-                                                        request.groupId(), topic.topicId(), one.partition())))
-                                .thenApply(new DeleteStateResult().topicId(topic.topicId())::partitions))
-                .thenApply(new DeleteShareGroupStateResponse()::results);
+    private static ReadShareGroupStateResponse.PartitionResult fill(
+            ReadShareGroupStateResponse.PartitionResult answer, ShareState state) {
+        var batches = Entries.lazily(
+                state.batches(),
+                one -> new ReadShareGroupStateResponse.StateBatch()
+                        .firstOffset(one.firstOffset())
+                        .lastOffset(one.lastOffset())
+                        .deliveryState(one.state())
+                        .deliveryCount(one.deliveryCount()));
+        return answer.stateEpoch(state.stateEpoch())
+                .startOffset(state.startOffset())
+                .stateBatches(batches);
     }
 
-    private CompletionStage<DeleteShareGroupStateResponse.PartitionResult> delete(Call call, SharePartitionKey key) {
-        return ask(call, key, new StateRequest.Delete())
-                .thenApply(result -> new DeleteShareGroupStateResponse.PartitionResult()
-                        .partition(key.partition())
-                        .errorCode(call.code(result.error()))
-                        .errorMessage(ShareApis.message(result.error())));
+    private static ReadShareGroupStateSummaryResponse.PartitionResult fill(
+            ReadShareGroupStateSummaryResponse.PartitionResult answer, ShareState state) {
+        return answer.stateEpoch(state.stateEpoch())
+                .leaderEpoch(Math.max(0, state.leaderEpoch()))
+                .startOffset(state.startOffset())
+                .deliveryCompleteCount(state.finishedCount());
     }
 
-    private CompletionStage<ReadShareGroupStateSummaryResponse> summarizeAll(
-            Call call, ReadShareGroupStateSummaryRequest request) {
-        return each(
-                        call,
-                        request.topics(),
-                        topic -> each(
-                                        call,
-                                        topic.partitions(),
-                                        one -> summarize(
-                                                call,
-                                                new SharePartitionKey(
-                                                        request.groupId(), topic.topicId(), one.partition())))
-                                .thenApply(new ReadStateSummaryResult().topicId(topic.topicId())::partitions))
-                .thenApply(new ReadShareGroupStateSummaryResponse()::results);
+    /// Puts the outcome for one partition into the response.
+    private interface Outcome {
+        void write(short errorCode, @Nullable String errorMessage, ShareState state);
     }
 
-    private CompletionStage<ReadShareGroupStateSummaryResponse.PartitionResult> summarize(
-            Call call, SharePartitionKey key) {
-        return ask(call, key, new StateRequest.Summarize())
-                .thenApply(result -> new ReadShareGroupStateSummaryResponse.PartitionResult()
-                        .partition(key.partition())
-                        .errorCode(call.code(result.error()))
-                        .errorMessage(ShareApis.message(result.error()))
-                        .stateEpoch(result.state().stateEpoch())
-                        .leaderEpoch(Math.max(0, result.state().leaderEpoch()))
-                        .startOffset(result.state().startOffset())
-                        .deliveryCompleteCount(result.state().finishedCount()));
-    }
+    /// Those of one request.
+    private final class Questions {
+        private static final StateResult DENIED = new StateResult(
+                ErrorCode.CLUSTER_AUTHORIZATION_FAILED, new ShareState(0, 0, 0, ShareState.UNKNOWN, List.of()));
 
-    private CompletionStage<StateResult> ask(Call call, SharePartitionKey key, StateRequest request) {
-        return call.rights().allow(AclOperation.CLUSTER_ACTION)
-                ? states.askHere(key, request)
-                : CompletableFuture.completedFuture(DENIED);
-    }
+        private final Call call;
+        private final String groupId;
+        private final boolean isAllowed;
+        private final List<CompletionStage<Void>> asked = new ArrayList<>();
 
-    private static <P, T> CompletionStage<List<T>> each(
-            Call call, List<P> parts, Function<P, CompletionStage<T>> answer) {
-        return Gather.gather(call.shard(), parts, _ -> call.shard(), answer);
+        Questions(Call call, String groupId) {
+            this.call = call;
+            this.groupId = groupId;
+            this.isAllowed = call.rights().allow(AclOperation.CLUSTER_ACTION);
+        }
+
+        void ask(Uuid topicId, int partition, StateRequest request, Outcome outcome) {
+            // Each record repeats the group's id.
+            call.scale().accept(2L * groupId.length());
+            CompletionStage<StateResult> answer = isAllowed
+                    ? states.askHere(new SharePartitionKey(groupId, topicId, partition), request)
+                    : CompletableFuture.completedFuture(DENIED);
+            asked.add(answer.thenAccept(result ->
+                    outcome.write(call.code(result.error()), ShareApis.message(result.error()), result.state())));
+        }
+
+        <R> CompletionStage<R> whenAnswered(R response) {
+            return Gather.allOf(call.shard(), asked).thenApply(_ -> response);
+        }
     }
 }

@@ -57,7 +57,7 @@ final class ShareHost implements FetchWaiter {
     private final Set<ShareReader> readers = new HashSet<>();
     private final Set<ShareReader> parked = new LinkedHashSet<>();
 
-    /// Null while it is loaded.
+    /// Null until it is loaded, and after the end.
     private @Nullable SharePartition share;
     /// The outcome of the write that is under way, or else of the last one.
     private CompletableFuture<ErrorCode> lastWrite = CompletableFuture.completedFuture(ErrorCode.NONE);
@@ -69,6 +69,8 @@ final class ShareHost implements FetchWaiter {
     private boolean hasEnded;
     private long lockBytes;
     private long probeAtMs;
+    /// A start at `earliest`, which is stored only with the first change. Tools then show what they do on Apache Kafka.
+    private long unstoredStart = ShareState.UNKNOWN;
 
     /// What all share partitions of a node have in common.
     record Surroundings(
@@ -134,6 +136,7 @@ final class ShareHost implements FetchWaiter {
             return;
         }
         if (reset.equals("earliest")) {
+            unstoredStart = first.startOffset();
             loaded(first);
             return;
         }
@@ -162,7 +165,7 @@ final class ShareHost implements FetchWaiter {
                     .formatted(share.endOffset()));
         }
         sendDeadLetters(dueDeadLetters(share));
-        change(_ -> {});
+        changed();
     }
 
     // --- readers
@@ -170,14 +173,15 @@ final class ShareHost implements FetchWaiter {
     Acquisition acquire(ShareReader reader, Acquisition.Wish wish) {
         if (readers.add(reader) && share != null) {
             // A new member does not wait for the next probe.
-            whenStored(SharePartition::storeAgain).thenRun(reader::wake);
+            share.storeAgain();
+            whenStored().thenRun(reader::wake);
             return Acquisition.NOTHING;
         }
         Acquisition found = share == null
                 ? Acquisition.NOTHING
                 : new LogWalk(partition, share, readsCommitted(), room()).acquire(wish);
         if (found.mayHaveMore()) {
-            change(_ -> {});
+            changed();
         } else {
             parked.add(reader);
             settle();
@@ -188,7 +192,7 @@ final class ShareHost implements FetchWaiter {
     CompletionStage<ErrorCode> acknowledge(long session, List<Acknowledgement> all) {
         ErrorCode refusal =
                 share == null ? ErrorCode.INVALID_RECORD_STATE : share.acknowledge(session, all, shard.monotonicMs());
-        return refusal == ErrorCode.NONE ? whenStored(_ -> {}) : CompletableFuture.completedFuture(refusal);
+        return refusal == ErrorCode.NONE ? whenStored() : CompletableFuture.completedFuture(refusal);
     }
 
     void leave(ShareReader reader, OptionalLong endedSession) {
@@ -243,6 +247,10 @@ final class ShareHost implements FetchWaiter {
         if (share != null) {
             step.accept(share);
         }
+        changed();
+    }
+
+    private void changed() {
         settle();
         offer();
     }
@@ -277,9 +285,9 @@ final class ShareHost implements FetchWaiter {
 
     // --- storing
 
-    /// As [#change]. Completes when everything so far is stored, or could not be.
-    private CompletionStage<ErrorCode> whenStored(Consumer<SharePartition> step) {
-        change(step);
+    /// As [#changed]. Completes when everything so far is stored, or could not be.
+    private CompletionStage<ErrorCode> whenStored() {
+        changed();
         return share != null && share.hasChanged() ? nextWrite : lastWrite;
     }
 
@@ -293,7 +301,10 @@ final class ShareHost implements FetchWaiter {
         lastWrite = nextWrite;
         nextWrite = new CompletableFuture<>();
         List<DeadLetter> givenUp = isSendingDeadLetters ? List.of() : dueDeadLetters(loaded);
-        ask(new StateRequest.Write(loaded.takeChange()), result -> {
+        ShareState change = loaded.takeChange();
+        boolean isUntouched =
+                change.startOffset() == unstoredStart && change.batches().isEmpty();
+        ask(new StateRequest.Write(isUntouched ? change.onlyEpochs() : change), result -> {
             switch (result.error()) {
                 case NONE -> stored(givenUp);
                 case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, INVALID_REQUEST -> end();
@@ -307,7 +318,7 @@ final class ShareHost implements FetchWaiter {
         isWriting = false;
         isFailing = false;
         sendDeadLetters(givenUp);
-        change(_ -> {});
+        changed();
     }
 
     private void storeLater(ErrorCode error) {
