@@ -15,6 +15,7 @@ final class RecordWorkload implements Workload {
     private final boolean hasConsumerGroup;
     private final SplittableRandom random;
     private final List<Producer> producers = new ArrayList<>();
+    private final List<String> values = new ArrayList<>();
 
     RecordWorkload(
             Simulation simulation,
@@ -74,11 +75,18 @@ final class RecordWorkload implements Workload {
         }
         for (TopicPartition partition : partitions) {
             var auditor = new Reader("auditor", partition, simulation, random.split());
-            simulation.history().isComplete(partition, auditor.readAll());
+            var log = auditor.readAll();
+            simulation.history().isComplete(partition, log);
+            log.values().forEach(value -> values.add(value.toString()));
             while (simulation.history().committed(GROUP, partition) < auditor.position()) {
                 simulation.fibers().sleepMs(10);
             }
         }
+    }
+
+    @Override
+    public List<String> values() {
+        return values;
     }
 
     @Override

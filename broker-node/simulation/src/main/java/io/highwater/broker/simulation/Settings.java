@@ -64,6 +64,13 @@ record Settings(
         properties.put("group.consumer.session.timeout.ms", "1500");
         properties.put("group.consumer.heartbeat.interval.ms", "300");
         properties.put("group.consumer.assignment.interval.ms", "100");
+        properties.put("share.coordinator.state.topic.num.partitions", "2");
+        properties.put("group.share.session.timeout.ms", "3000");
+        properties.put("group.share.heartbeat.interval.ms", "300");
+        properties.put("group.share.assignment.interval.ms", "100");
+        properties.put("group.share.record.lock.duration.ms", "1000");
+        properties.put("group.share.delivery.count.limit", "3");
+        properties.put("group.share.partition.max.record.locks", "100");
         properties.put("highwater.http.port", "-1");
         properties.put("auto.create.topics.enable", "false");
         int partitions = random.nextInt(1, 4);

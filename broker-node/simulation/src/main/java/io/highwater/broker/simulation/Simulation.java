@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
 /// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
 /// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
-/// Every fifth has [Upkeep].
+/// Every fifth has [Upkeep], and every seventh a share group.
 ///
 /// Thread-safety: none; a simulation is one thread.
 public final class Simulation {
@@ -117,9 +117,10 @@ public final class Simulation {
         for (int id = 1; id <= settings.nodes(); id++) {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));
         }
-        this.workload = seed % 2 == 0
+        Workload plain = seed % 2 == 0
                 ? new RecordWorkload(this, nodes, partitions(), seed % 8 == 0, random.split())
                 : new TransactionWorkload(this, partitions(), random.split());
+        this.workload = seed % 7 == 1 ? new ShareWorkload(plain, this, nodes, partitions(), random.split()) : plain;
         this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
         this.upkeep = settings.hasUpkeep()
                 ? Optional.of(new Upkeep(this, nodes, settings.replicas(), random.split()))
@@ -172,11 +173,12 @@ public final class Simulation {
     }
 
     private void live() {
-        createTopic();
+        createTopic(new CreateTopicsRequest.CreatableTopic().name(TOPIC).numPartitions(settings.partitions()));
         if (settings.access() != Access.OPEN) {
             settings.access().grant(TOPIC, this, nodes);
             begin(new Stranger(partitions(), this, random.split())::run);
         }
+        workload.prepare();
         upkeep.ifPresent(Upkeep::begin);
         workload.begin();
 
@@ -211,12 +213,10 @@ public final class Simulation {
         fibers.start(clients, "client", () -> clients.run(null, work));
     }
 
-    private void createTopic() {
+    /// On a fiber.
+    void createTopic(CreateTopicsRequest.CreatableTopic topic) {
         var admin = new Client("admin", this);
-        var topic = new CreateTopicsRequest.CreatableTopic()
-                .name(TOPIC)
-                .numPartitions(settings.partitions())
-                .replicationFactor((short) settings.replicas());
+        topic.replicationFactor((short) settings.replicas());
         var request = new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(5_000);
         while (true) {
             try {

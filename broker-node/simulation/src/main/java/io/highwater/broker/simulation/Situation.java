@@ -23,5 +23,9 @@ public enum Situation {
     /// A group asked for its offset in a topic that had been made anew.
     TOPIC_MADE_ANEW,
     /// A coordinator that had loaded under a wrong clock took a commit after its correction.
-    CLOCK_CORRECTED
+    CLOCK_CORRECTED,
+    /// A share consumer got a record that had been delivered before.
+    RECORD_REDELIVERED,
+    /// A dead letter of a share group was read.
+    DEAD_LETTER_READ
 }

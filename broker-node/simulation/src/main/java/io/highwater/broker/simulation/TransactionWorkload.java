@@ -52,6 +52,11 @@ final class TransactionWorkload implements Workload {
     }
 
     @Override
+    public List<String> values() {
+        return committed;
+    }
+
+    @Override
     public int records() {
         return committed.size();
     }

@@ -1,7 +1,12 @@
 package io.highwater.broker.simulation;
 
+import java.util.List;
+
 /// What the clients of a history do and check.
 interface Workload {
+    /// Sets the cluster up, on a fiber, before anything breaks.
+    default void prepare() {}
+
     /// Starts the clients. They work until the simulation is ending.
     void begin();
 
@@ -10,4 +15,7 @@ interface Workload {
 
     /// How many records were written and read.
     int records();
+
+    /// The committed values that the audit has found.
+    List<String> values();
 }

@@ -101,6 +101,7 @@ record Mutation(String lesson, String file, String original, String mutant, long
         /// Where the classes around us come from, however the tests are run.
         private static String classPath() {
             return Stream.of(
+                            io.highwater.broker.settings.Settings.class,
                             io.highwater.broker.protocol.ErrorCode.class,
                             io.highwater.broker.log.PartitionLog.class,
                             io.highwater.broker.core.controller.Controller.class,

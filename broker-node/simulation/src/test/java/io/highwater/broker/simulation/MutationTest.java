@@ -176,6 +176,28 @@ class MutationTest {
                         1));
     }
 
+    static Stream<Mutation> mutationsOfShareGroups() {
+        return Stream.of(
+                new Mutation(
+                        "KIP-1191: a record is archived although its dead letter was not written",
+                        RUNTIME + "share/ShareHost.java",
+                        "givenUp.subList(0, count).forEach",
+                        "givenUp.forEach",
+                        8),
+                new Mutation(
+                        "only the start offset of a share partition is stored",
+                        CORE + "share/Window.java",
+                        "return batches;",
+                        "return List.of();",
+                        8),
+                new Mutation(
+                        "a share group reads aborted records",
+                        RUNTIME + "share/LogWalk.java",
+                        "return batch.isTransactional()",
+                        "return false",
+                        1));
+    }
+
     /// Not bugs but alarms, in code that no client can tell to have run.
     static Stream<Mutation> probes() {
         return Stream.of(
@@ -194,13 +216,13 @@ class MutationTest {
     }
 
     static LongStream seeds() {
-        return Stream.of(mutations(), mutationsOfTransactions(), probes())
+        return Stream.of(mutations(), mutationsOfTransactions(), mutationsOfShareGroups(), probes())
                 .flatMap(all -> all)
                 .mapToLong(Mutation::seed);
     }
 
     @ParameterizedTest
-    @MethodSource({"mutations", "mutationsOfTransactions"})
+    @MethodSource({"mutations", "mutationsOfTransactions", "mutationsOfShareGroups"})
     void theSimulationFindsTheBug(Mutation mutation) {
         isFound(mutation);
     }
