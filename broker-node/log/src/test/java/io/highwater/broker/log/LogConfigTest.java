@@ -36,6 +36,7 @@ class LogConfigTest {
 
     /// Settings of topics that the controller, the leader and its followers read.
     private static final Set<String> OF_REPLICAS = Set.of(
+            "errors.deadletterqueue.group.enable",
             "min.insync.replicas",
             "unclean.leader.election.enable",
             "leader.replication.throttled.replicas",
