@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +66,15 @@ public final class ShareStates {
     ///
     /// @param isWanted whether that coordinator is still in charge; asked on `home`
     public CompletionStage<ErrorCode> change(Shard home, StateChange change, BooleanSupplier isWanted) {
+        return ensureTopic()
+                .thenComposeAsync(
+                        error -> error == ErrorCode.NONE
+                                ? carryOut(home, change, isWanted)
+                                : withoutTopic(home, change, error),
+                        home);
+    }
+
+    private CompletionStage<ErrorCode> carryOut(Shard home, StateChange change, BooleanSupplier isWanted) {
         var requests = new LinkedHashMap<SharePartitionKey, StateRequest>();
         change.startOffsets()
                 .forEach((one, offset) -> requests.put(
@@ -76,29 +84,18 @@ public final class ShareStates {
                 .forEach(one -> requests.put(
                         new SharePartitionKey(change.groupId(), one.topicId(), one.index()),
                         new StateRequest.Delete()));
-        return ensureTopic()
-                .thenComposeAsync(
-                        missing -> {
-                            if (missing != ErrorCode.NONE) {
-                                complaints
-                                        .about(change.groupId(), home)
-                                        .log(
-                                                "a share group waits: {} cannot be created with {} replicas: {}",
-                                                topic.name(),
-                                                topic.replicationFactor(),
-                                                missing.message());
-                                return CompletableFuture.completedFuture(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-                            }
-                            long deadlineMs = home.monotonicMs() + PATIENCE_MS;
-                            return inPortions(
-                                            home,
-                                            List.copyOf(requests.entrySet()),
-                                            one -> new Attempts(
-                                                            home, one.getKey(), one.getValue(), isWanted, deadlineMs)
-                                                    .start())
-                                    .thenApply(results -> firstError(home, change.groupId(), results));
-                        },
-                        home);
+        long deadlineMs = home.monotonicMs() + PATIENCE_MS;
+        var all = new ArrayList<Attempts>();
+        requests.forEach((key, request) -> all.add(new Attempts(home, key, request, isWanted, deadlineMs)));
+        return inPortions(home, all).thenApply(results -> firstError(home, change.groupId(), results));
+    }
+
+    private CompletionStage<ErrorCode> withoutTopic(Shard home, StateChange change, ErrorCode reason) {
+        complaints
+                .about(change.groupId(), home)
+                .addKeyValue("replicas", topic.replicationFactor())
+                .log("a share group waits: {} cannot be created: {}", topic.name(), reason.message());
+        return CompletableFuture.completedFuture(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     }
 
     private CompletionStage<ErrorCode> ensureTopic() {
@@ -123,16 +120,11 @@ public final class ShareStates {
             return CompletableFuture.completedFuture(Collections.nCopies(keys.size(), StateResult.of(ErrorCode.NONE)));
         }
         long deadlineMs = home.monotonicMs() + PATIENCE_MS;
-        return inPortions(
-                home,
-                keys,
-                key -> new Attempts(
-                                home,
-                                key,
-                                new StateRequest.Summarize(),
-                                () -> home.monotonicMs() < deadlineMs,
-                                Long.MIN_VALUE)
-                        .start());
+        BooleanSupplier isInTime = () -> home.monotonicMs() < deadlineMs;
+        var all = keys.stream()
+                .map(key -> new Attempts(home, key, new StateRequest.Summarize(), isInTime, Long.MIN_VALUE))
+                .toList();
+        return inPortions(home, all);
     }
 
     /// Asks for a few seconds, until a coordinator answers. On `home`, and completes there, never at once.
@@ -141,13 +133,11 @@ public final class ShareStates {
         return new Attempts(home, key, request, isWanted, home.monotonicMs() + PATIENCE_MS).start();
     }
 
-    private static <T> CompletionStage<List<StateResult>> inPortions(
-            Shard home, List<T> all, Function<T, CompletionStage<StateResult>> ask) {
+    private static CompletionStage<List<StateResult>> inPortions(Shard home, List<Attempts> all) {
         var results = new ArrayList<StateResult>();
         CompletionStage<?> done = CompletableFuture.completedFuture(results);
-        for (List<T> portion :
-                all.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
-            done = done.thenCompose(_ -> Gather.gather(home, portion, _ -> home, ask))
+        for (var portion : all.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
+            done = done.thenCompose(_ -> Gather.gather(home, portion, _ -> home, Attempts::start))
                     .thenAccept(results::addAll);
         }
         return done.thenApply(_ -> results);
@@ -177,20 +167,19 @@ public final class ShareStates {
 
         private void attempt(long backoffMs) {
             send().exceptionally(_ -> StateResult.UNAVAILABLE)
-                    .thenAcceptAsync(
-                            answer -> {
-                                boolean isAbsent = switch (answer.error()) {
-                                    case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS ->
-                                        true;
-                                    default -> false;
-                                };
-                                if (isAbsent && home.monotonicMs() < deadlineMs && isWanted.getAsBoolean()) {
-                                    home.schedule(backoffMs, () -> attempt(Math.min(2 * backoffMs, MAX_BACKOFF_MS)));
-                                } else {
-                                    result.complete(isAbsent ? StateResult.UNAVAILABLE : answer);
-                                }
-                            },
-                            home);
+                    .thenAcceptAsync(answer -> answered(answer, backoffMs), home);
+        }
+
+        private void answered(StateResult answer, long backoffMs) {
+            boolean isAbsent = switch (answer.error()) {
+                case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS -> true;
+                default -> false;
+            };
+            if (isAbsent && home.monotonicMs() < deadlineMs && isWanted.getAsBoolean()) {
+                home.schedule(backoffMs, () -> attempt(Math.min(2 * backoffMs, MAX_BACKOFF_MS)));
+            } else {
+                result.complete(isAbsent ? StateResult.UNAVAILABLE : answer);
+            }
         }
 
         private CompletionStage<StateResult> send() {
