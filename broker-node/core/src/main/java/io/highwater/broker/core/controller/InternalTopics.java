@@ -49,7 +49,7 @@ public final class InternalTopics {
     }
 
     /// How to create the topic of share groups. Its records are changes, so it is not compacted: its coordinators
-    /// delete what they no longer need.
+    /// delete what lies before their snapshots.
     public static CreatableTopic shareGroupState(
             int partitions, short replicationFactor, int minInSync, int segmentBytes) {
         return new CreatableTopic()

@@ -8,7 +8,7 @@
 /// | `local` | opens, closes and moves the partitions of this node |
 /// | `transaction` | transaction coordinators, markers |
 /// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, what clients may use |
-/// | `coordinator` | finds and loads coordinators of both kinds |
+/// | `coordinator` | finds and loads coordinators of every kind |
 /// | `cluster`, `quorum` | the image of the cluster; the metadata log behind it |
 /// | `partition` | one replica: log, role, waiting requests |
 /// | `storage`, `peer` | log directories; other nodes |
