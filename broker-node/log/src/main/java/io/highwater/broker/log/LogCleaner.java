@@ -36,7 +36,7 @@ public final class LogCleaner {
         var settled = Math.min(durable, writer.producers().firstUnsettledOffset(durable));
         return Dirtiness.of(
                 log.segments(),
-                log.startOffset(),
+                log.localStartOffset(),
                 cleanedUpTo,
                 settled,
                 log.config().compaction(),

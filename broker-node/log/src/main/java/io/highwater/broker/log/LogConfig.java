@@ -26,6 +26,7 @@ import java.util.Map;
 /// @param compression        what batches are stored with; `compression.type` and its level
 /// @param flushMode          what durable means; `flush.mode` (ours)
 /// @param compaction         when and how it is compacted
+/// @param tiering            what leaves the disk for an object store
 public record LogConfig(
         int segmentBytes,
         long segmentMs,
@@ -42,7 +43,8 @@ public record LogConfig(
         long timestampAfterMaxMs,
         TargetCompression compression,
         FlushMode flushMode,
-        CompactionConfig compaction) {
+        CompactionConfig compaction,
+        TieringConfig tiering) {
     /// No limit.
     public static final long UNLIMITED = -1;
 
@@ -59,6 +61,44 @@ public record LogConfig(
         require("file.delete.delay.ms", fileDeleteDelayMs, 0);
         require("message.timestamp.before.max.ms", timestampBeforeMaxMs, 0);
         require("message.timestamp.after.max.ms", timestampAfterMaxMs, 0);
+    }
+
+    /// Without tiering.
+    public LogConfig(
+            int segmentBytes,
+            long segmentMs,
+            int segmentIndexBytes,
+            int indexIntervalBytes,
+            int maxMessageBytes,
+            long retentionMs,
+            long retentionBytes,
+            long fileDeleteDelayMs,
+            boolean deletes,
+            boolean compacts,
+            TimestampType timestampType,
+            long timestampBeforeMaxMs,
+            long timestampAfterMaxMs,
+            TargetCompression compression,
+            FlushMode flushMode,
+            CompactionConfig compaction) {
+        this(
+                segmentBytes,
+                segmentMs,
+                segmentIndexBytes,
+                indexIntervalBytes,
+                maxMessageBytes,
+                retentionMs,
+                retentionBytes,
+                fileDeleteDelayMs,
+                deletes,
+                compacts,
+                timestampType,
+                timestampBeforeMaxMs,
+                timestampAfterMaxMs,
+                compression,
+                flushMode,
+                compaction,
+                TieringConfig.OFF);
     }
 
     /// What counts as durable, and so when an append may be acknowledged.
@@ -86,6 +126,7 @@ public record LogConfig(
     /// @throws IllegalArgumentException when a value is not what its name asks for
     public static LogConfig of(Map<String, String> settings) {
         List<String> policy = Settings.CLEANUP_POLICY.in(settings);
+        var tiering = TieringConfig.of(settings);
         return new LogConfig(
                 (settings.containsKey(Settings.INTERNAL_SEGMENT_BYTES.name())
                                 ? Settings.INTERNAL_SEGMENT_BYTES
@@ -99,7 +140,8 @@ public record LogConfig(
                 Math.max(UNLIMITED, Settings.RETENTION_BYTES.in(settings)),
                 Settings.FILE_DELETE_DELAY_MS.in(settings),
                 policy.contains("delete"),
-                policy.contains("compact"),
+                // A default for all topics may have changed after the controller allowed tiering.
+                policy.contains("compact") && !tiering.enabled(),
                 Settings.MESSAGE_TIMESTAMP_TYPE.in(settings).equals("LogAppendTime")
                         ? TimestampType.LOG_APPEND_TIME
                         : TimestampType.CREATE_TIME,
@@ -111,7 +153,8 @@ public record LogConfig(
                         Settings.DELETE_RETENTION_MS.in(settings),
                         Settings.MIN_CLEANABLE_DIRTY_RATIO.in(settings),
                         Settings.MIN_COMPACTION_LAG_MS.in(settings),
-                        Settings.MAX_COMPACTION_LAG_MS.in(settings)));
+                        Settings.MAX_COMPACTION_LAG_MS.in(settings)),
+                tiering);
     }
 
     /// Age at which the active segment rolls with the next append: compaction leaves it alone, so it must not get so

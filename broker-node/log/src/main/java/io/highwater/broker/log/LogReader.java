@@ -33,7 +33,7 @@ final class LogReader {
 
     /// As [PartitionLog#read].
     FetchResult read(long fetchOffset, int maxBytes, boolean minOneBatch, long upperBoundOffset) {
-        if (fetchOffset < log.startOffset() || fetchOffset > log.nextOffset()) {
+        if (fetchOffset < log.localStartOffset() || fetchOffset > log.nextOffset()) {
             return new FetchResult.OffsetOutOfRange(log.startOffset(), log.nextOffset());
         }
         var upper = Math.min(upperBoundOffset, log.nextOffset());
@@ -127,7 +127,7 @@ final class LogReader {
 
     /// The first record whose timestamp is `timestamp` or later.
     Optional<OffsetAndTimestamp> offsetForTimestamp(long timestamp) {
-        var fromOffset = log.startOffset();
+        var fromOffset = log.localStartOffset();
         for (var i = segments.floor(fromOffset); i < segments.count(); i++) {
             if (segments.get(i).maxTimestamp() >= timestamp) {
                 var found = search(segments.get(i), timestamp, fromOffset);
@@ -142,7 +142,7 @@ final class LogReader {
     /// The first record that has the largest timestamp of all. In the segment that holds the log start offset, only
     /// whole batches after that offset count: deleted records may have had later timestamps.
     Optional<OffsetAndTimestamp> offsetOfMaxTimestamp() {
-        var fromOffset = log.startOffset();
+        var fromOffset = log.localStartOffset();
         var first = segments.floor(fromOffset);
         var newest = new NewestTimestamp(fromOffset);
         if (fromOffset > segments.get(first).baseOffset()) {
@@ -199,7 +199,7 @@ final class LogReader {
 
     /// Compressed records are stored as the producer sent them. If they turn out to be garbage, no consumer can read
     /// them either, and the search goes on behind them.
-    private static Optional<OffsetAndTimestamp> searchBatch(RecordBatch batch, long timestamp, long fromOffset) {
+    static Optional<OffsetAndTimestamp> searchBatch(RecordBatch batch, long timestamp, long fromOffset) {
         try {
             return firstRecord(batch, timestamp, fromOffset);
         } catch (MalformedRecordException _) {

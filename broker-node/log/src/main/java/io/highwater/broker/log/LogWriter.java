@@ -232,14 +232,14 @@ final class LogWriter {
             return;
         }
         know(new ProducerRestoration(snapshots, log.segments())
-                .upTo(end, log.startOffset())
+                .upTo(end, log.localStartOffset())
                 .producers());
     }
 
-    /// The log was emptied: forgets all producers.
-    void restarted() {
+    /// The log was emptied: forgets all producers but these.
+    void restarted(ProducerStates known) {
         snapshots.deleteAfter(-1);
-        know(new ProducerStates());
+        know(known);
     }
 
     private void know(ProducerStates known) {

@@ -24,15 +24,15 @@ import java.util.Optional;
 /// The log of one partition.
 ///
 /// ```
-/// logStartOffset          recoveryPoint (durable)          nextOffset
-///       |--- sealed segments ---|--------- active segment -----|
+/// logStartOffset     localStartOffset       recoveryPoint (durable)        nextOffset
+///       |-- object store --|--- sealed segments ---|--------- active segment -----|
 /// ```
 ///
 /// After the first fault of the disk the log has failed: every method that writes throws that fault again, and
 /// nothing is acknowledged any more. A full disk is not a fault: the append is refused and may be tried again.
 ///
 /// A map of this file: opening, append, read, flush, the start, the end, closing, plain facts. For compaction and
-/// repair see [#cleaner], for damage [#scrubber].
+/// repair see [#cleaner], for damage [#scrubber], for the object store [#tiering].
 ///
 /// Thread-safety: none; owned by one shard. [FlushTask], [DeletionTask] and records that were read may travel.
 public final class PartitionLog implements AutoCloseable {
@@ -91,7 +91,8 @@ public final class PartitionLog implements AutoCloseable {
                 config.indexIntervalBytes(),
                 config.segmentIndexBytes(),
                 nowMs);
-        var recovered = new LogRecovery(disk, directory, settings, listener).recover();
+        var recovered = new LogRecovery(disk, directory, settings, listener)
+                .recover(config.tiering().enabled());
         return new PartitionLog(disk, directory, partition, config, recovered, !state.cleanShutdown());
     }
 
@@ -195,15 +196,17 @@ public final class PartitionLog implements AutoCloseable {
 
     // ---- the start ----
 
-    /// Drops the oldest segments by age, by size, and those wholly before the log start offset.
+    /// Drops the oldest segments by age, by size, and those wholly before the log start offset. A tiered log loses
+    /// only the latter.
     ///
     /// @param highWatermark nothing that reaches beyond is dropped
     /// @return what is to be deleted later; the log start offset has moved already
     public DeletionTask deleteOldSegments(long nowMs, long highWatermark) {
         return failStop.guard(() -> {
+            var expires = config().deletes() && !config().tiering().enabled();
             var retention = new Retention(
-                    config().deletes() ? config().retentionMs() : LogConfig.UNLIMITED,
-                    config().deletes() ? config().retentionBytes() : LogConfig.UNLIMITED,
+                    expires ? config().retentionMs() : LogConfig.UNLIMITED,
+                    expires ? config().retentionBytes() : LogConfig.UNLIMITED,
                     logStartOffset(),
                     highWatermark);
             var count = retention.expired(log.segments(), nextOffset(), nowMs);
@@ -244,8 +247,9 @@ public final class PartitionLog implements AutoCloseable {
     ///
     /// @return what is to be deleted later
     public DeletionTask truncateTo(long offset, long nowMs) {
-        if (offset < logStartOffset()) {
-            return truncateFully(offset, nowMs);
+        if (offset < localStartOffset()) {
+            // The start must not rise: as a leader, this log would have everything before it deleted from the store.
+            return truncateFully(Math.min(offset, logStartOffset()), nowMs);
         }
         return failStop.guard(() -> {
             if (offset >= nextOffset()) {
@@ -263,7 +267,7 @@ public final class PartitionLog implements AutoCloseable {
     public DeletionTask truncateFully(long newStartOffset, long nowMs) {
         return failStop.guard(() -> {
             var deletion = log.restartAt(newStartOffset, nowMs);
-            writer.restarted();
+            writer.restarted(new ProducerStates());
             return deletion;
         });
     }
@@ -334,6 +338,11 @@ public final class PartitionLog implements AutoCloseable {
         return cleaner;
     }
 
+    /// Hands segments to the object store.
+    public LogTiering tiering() {
+        return new LogTiering(log, reader, writer, failStop);
+    }
+
     /// Finds damage in the log.
     public LogScrubber scrubber() {
         return scrubber;
@@ -362,6 +371,11 @@ public final class PartitionLog implements AutoCloseable {
     /// First offset that readers may ask for.
     public long logStartOffset() {
         return log.startOffset();
+    }
+
+    /// First offset that [#read] takes. Only in a tiered log can it lie behind the start.
+    public long localStartOffset() {
+        return log.localStartOffset();
     }
 
     /// Offset of the next record: the log end offset.

@@ -3,6 +3,7 @@ package io.highwater.broker.log;
 import io.highwater.broker.log.cleanup.CleanedGroup;
 import io.highwater.broker.log.cleanup.SegmentSwap;
 import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.recovery.RecoveredLog;
 import io.highwater.broker.log.segment.Segment;
 import io.highwater.broker.log.segment.Segments;
@@ -40,6 +41,7 @@ final class SegmentedLog {
         this.startOffset = recovered.logStartOffset();
         this.nextOffset = recovered.nextOffset();
         this.durability = durability;
+        startLocallyUnlessTiered();
     }
 
     // ---- the end ----
@@ -99,6 +101,7 @@ final class SegmentedLog {
 
     /// Drops everything; the next record gets `offset`.
     DeletionTask restartAt(long offset, long nowMs) {
+        deletePrehistory();
         var files = new ArrayList<Path>();
         while (!segments.isEmpty()) {
             files.addAll(segments.removeLast().retire());
@@ -109,6 +112,16 @@ final class SegmentedLog {
         epochs.clear();
         endAt(offset);
         return deletion(files);
+    }
+
+    /// Drops everything, and goes on behind records that are in the object store from `newStartOffset` on.
+    DeletionTask restartBehind(Prehistory prehistory, long newStartOffset, long nowMs) {
+        var deletion = restartAt(prehistory.offset(), nowMs);
+        startOffset = newStartOffset;
+        prehistory.restore(epochs);
+        epochs.truncateFromStart(startOffset);
+        durability.epochsAreDue();
+        return deletion;
     }
 
     /// Rises whenever the end of the log is cut off.
@@ -135,15 +148,30 @@ final class SegmentedLog {
         }
     }
 
-    /// Drops the `count` oldest segments, but never all.
+    private void startLocallyUnlessTiered() {
+        if (!config.tiering().enabled()) {
+            startAt(segments.first().baseOffset());
+        }
+    }
+
+    /// The first segment is about to go.
+    private void deletePrehistory() {
+        var baseOffset = segments.first().baseOffset();
+        if (baseOffset > 0) {
+            disk.delete(Prehistory.file(directory, baseOffset));
+        }
+    }
+
+    /// Drops the `count` oldest segments, but never all. The start of a tiered log stays.
     DeletionTask dropOldest(int count) {
         var files = new ArrayList<Path>();
         for (var i = 0; i < count; i++) {
+            deletePrehistory();
             files.addAll(segments.removeFirst().retire());
         }
         if (count > 0) {
             durability.namesChanged();
-            startAt(segments.first().baseOffset());
+            startLocallyUnlessTiered();
         }
         return deletion(files);
     }
@@ -195,11 +223,19 @@ final class SegmentedLog {
 
     void reconfigure(LogConfig newConfig) {
         config = newConfig;
+        startLocallyUnlessTiered();
     }
 
     /// First offset that readers may ask for.
     long startOffset() {
         return startOffset;
+    }
+
+    /// First offset that can be read from the segments.
+    long localStartOffset() {
+        return config.tiering().enabled()
+                ? Math.max(startOffset, segments.first().baseOffset())
+                : startOffset;
     }
 
     /// Offset of the next record.

@@ -4,46 +4,48 @@ import java.util.List;
 
 /// Old segments in remote storage.
 interface TieredStorageSettings {
-    Section REMOTE_TOPICS =
-            Section.withoutEffect(Scope.TOPIC, "Tiered storage of topics", "this broker keeps all data on local disks");
+    Section REMOTE_TOPICS = Section.of(Scope.TOPIC, "Tiered storage of topics");
 
+    Setting<Boolean> REMOTE_STORAGE = REMOTE_TOPICS
+            .bool("remote.storage.enable", false)
+            .is("Whether closed segments are copied to the object store.");
+    Setting<Boolean> REMOTE_COPY_DISABLE = REMOTE_TOPICS
+            .bool("remote.log.copy.disable", false)
+            .is("Whether copying is paused; what is in the store can still be read.");
+    Setting<Boolean> REMOTE_DELETE_ON_DISABLE = REMOTE_TOPICS
+            .bool("remote.log.delete.on.disable", false)
+            .is("Allows to switch tiering off, which deletes what is in the store.");
+    Setting<Long> LOCAL_RETENTION_MS = REMOTE_TOPICS
+            .longInteger("local.retention.ms", -2)
+            .atLeast(-2)
+            .broker("log.local.retention.ms")
+            .is("How long segments stay on local disks once they are remote; -2 means retention.ms.");
+    Setting<Long> LOCAL_RETENTION_BYTES = REMOTE_TOPICS
+            .longInteger("local.retention.bytes", -2)
+            .atLeast(-2)
+            .broker("log.local.retention.bytes")
+            .is("How many bytes stay on local disks once they are remote; -2 means retention.bytes.");
     List<Setting<?>> REMOTE_TOPICS_UNSUPPORTED = List.of(
-            REMOTE_TOPICS
-                    .bool("remote.storage.enable", false)
-                    .unavailable("this broker keeps all data on local disks")
-                    .is("Whether old segments move to remote storage."),
-            REMOTE_TOPICS.bool("remote.log.copy.disable", false).is("Whether copying to remote storage is paused."),
-            REMOTE_TOPICS
-                    .bool("remote.log.delete.on.disable", false)
-                    .is("Whether turning remote storage off deletes what lies there."),
             REMOTE_TOPICS
                     .longInteger("remote.copy.lag.ms", 0)
                     .atLeast(-1)
                     .broker("log.remote.copy.lag.ms")
+                    .withoutEffect("a segment is copied as soon as it is closed")
                     .is("Age from which a segment is copied."),
             REMOTE_TOPICS
                     .longInteger("remote.copy.lag.bytes", -1)
                     .atLeast(-1)
                     .broker("log.remote.copy.lag.bytes")
-                    .is("Bytes of newer records from which a segment is copied."),
-            REMOTE_TOPICS
-                    .longInteger("local.retention.ms", -2)
-                    .atLeast(-2)
-                    .broker("log.local.retention.ms")
-                    .is("How long segments stay on local disks once they are remote; -2 means retention.ms."),
-            REMOTE_TOPICS
-                    .longInteger("local.retention.bytes", -2)
-                    .atLeast(-2)
-                    .broker("log.local.retention.bytes")
-                    .is("How many bytes stay on local disks once they are remote; -2 means retention.bytes."));
+                    .withoutEffect("a segment is copied as soon as it is closed")
+                    .is("Bytes of newer records from which a segment is copied."));
 
     Section REMOTE =
             Section.withoutEffect(Scope.READ_ONLY, "Tiered storage", "this broker keeps all data on local disks");
 
+    Setting<Boolean> TIERED_STORAGE = REMOTE.bool("remote.log.storage.system.enable", false)
+            .unavailable("this broker keeps all data on local disks")
+            .is("Whether there is remote storage.");
     List<Setting<?>> REMOTE_UNSUPPORTED = List.of(
-            REMOTE.bool("remote.log.storage.system.enable", false)
-                    .unavailable("this broker keeps all data on local disks")
-                    .is("Whether there is remote storage."),
             REMOTE.bool("follower.fetch.last.tiered.offset.enable", false)
                     .dynamic()
                     .is("Whether new followers begin behind what is remote."),

@@ -202,7 +202,8 @@ final class ConfigDecisions {
                 .or(change::refusal)
                 .or(() -> Configurations.checkAgreed(resource, change.values()))
                 .or(() -> Configurations.checkCordoned(image, resource, change.values()))
-                .or(() -> Configurations.checkValues(resource.type(), image.config(resource), change.values(), node));
+                .or(() -> Configurations.checkValues(resource.type(), image.config(resource), change.values(), node))
+                .or(() -> TieringRules.check(image, resource, change.values(), node));
         if (refusal.isEmpty()) {
             records.addAll(Configurations.records(image, resource, change.values()));
         }

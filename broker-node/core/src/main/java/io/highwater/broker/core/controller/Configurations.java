@@ -244,8 +244,7 @@ final class Configurations {
 
     // ---- values that must fit together
 
-    private static Map<String, String> after(
-            Map<String, String> current, Map<String, ? extends @Nullable String> values) {
+    static Map<String, String> after(Map<String, String> current, Map<String, ? extends @Nullable String> values) {
         var after = new HashMap<>(current);
         values.forEach((name, value) -> {
             if (value == null) {

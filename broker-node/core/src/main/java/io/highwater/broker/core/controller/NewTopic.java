@@ -94,7 +94,9 @@ final class NewTopic {
                         ErrorCode.INVALID_REQUEST, "%s is set more than once for one topic.".formatted(config.name()));
             }
         }
-        return Configurations.checkValues(ConfigResource.Type.TOPIC, Map.of(), values, Map.of());
+        return Configurations.checkValues(ConfigResource.Type.TOPIC, Map.of(), values, Map.of())
+                .or(() -> TieringRules.check(
+                        image, ConfigResource.topic(topic.name()), values, settings.staticBrokerConfig()));
     }
 
     private Optional<Refusal> refuseCounts(ReplicaPlacement placement) {

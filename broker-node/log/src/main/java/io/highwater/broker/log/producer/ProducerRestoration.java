@@ -2,6 +2,7 @@ package io.highwater.broker.log.producer;
 
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.Segments;
+import java.util.Optional;
 
 /// Restores the state of a log's producers from the newest snapshot, from the batches after it, and from those batches
 /// before it that a client may still send again.
@@ -36,9 +37,12 @@ public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments
     public Restored upTo(long end, long logStartOffset, long heardOf, ProducerReplay.Listener listener) {
         snapshots.deleteAfter(end);
         var snapshot = snapshots.newestUpTo(Math.min(end, heardOf));
+        var prehistory = snapshots.prehistory(segments.first().baseOffset());
         var producers = snapshot.producers();
-        if (producers.count() > 0) {
-            recall(producers, snapshot.offset(), logStartOffset);
+        if (prehistory.isPresent() && snapshot.offset() < prehistory.get().offset()) {
+            producers = prehistory.get().producers();
+        } else if (producers.count() > 0) {
+            recall(producers, snapshot.offset(), logStartOffset, prehistory);
         }
         // The marker of an open transaction may be among deleted records; missed, it would stay open for ever.
         var start =
@@ -50,10 +54,13 @@ public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments
         return new Restored(from, producers);
     }
 
-    private void recall(ProducerStates producers, long end, long logStartOffset) {
+    private void recall(ProducerStates producers, long end, long logStartOffset, Optional<Prehistory> prehistory) {
         for (var distance = NEAREST; distance <= FARTHEST; distance *= GROWTH) {
             var from = Math.max(logStartOffset, offsetBefore(end, distance));
-            var seen = new ProducerStates();
+            var seen = prehistory
+                    .filter(earlier -> earlier.offset() == from)
+                    .map(Prehistory::producers)
+                    .orElseGet(ProducerStates::new);
             try {
                 new ProducerReplay(seen).replay(segments, from, end, ProducerReplay.Listener.NONE);
             } catch (CorruptBatchException _) {

@@ -5,6 +5,7 @@ import io.highwater.broker.log.store.Disk;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -66,6 +67,11 @@ public final class ProducerSnapshots {
             candidate = offsets.floor(offset);
         }
         return new Restored(0, new ProducerStates());
+    }
+
+    /// Of a log whose first segment begins at `offset`.
+    Optional<Prehistory> prehistory(long offset) {
+        return Prehistory.read(disk, directory, offset);
     }
 
     /// Writes a snapshot for a log that ends at `offset`, and deletes the oldest if there are too many. Not forced:

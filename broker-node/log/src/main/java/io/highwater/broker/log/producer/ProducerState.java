@@ -1,6 +1,7 @@
 package io.highwater.broker.log.producer;
 
 import io.netty.buffer.ByteBuf;
+import java.util.Optional;
 
 /// One idempotent producer as this log has seen it: its epoch, and its last five batches in a ring.
 ///
@@ -92,9 +93,12 @@ public final class ProducerState {
     /// Takes over the batches that a walk through the log has seen, if the walk ended with the same batch: a snapshot
     /// names the last one only.
     void recall(ProducerState seen) {
-        if (seen.epoch != epoch || seen.lastOffset() != lastOffset() || seen.lastSequence() != lastSequence()) {
-            return;
+        if (seen.epoch == epoch && seen.lastOffset() == lastOffset() && seen.lastSequence() == lastSequence()) {
+            copyBatches(seen);
         }
+    }
+
+    private void copyBatches(ProducerState seen) {
         System.arraycopy(seen.lastSequences, 0, lastSequences, 0, BATCHES);
         System.arraycopy(seen.lastOffsets, 0, lastOffsets, 0, BATCHES);
         System.arraycopy(seen.offsetDeltas, 0, offsetDeltas, 0, BATCHES);
@@ -143,6 +147,20 @@ public final class ProducerState {
     void restore(int snapshotCoordinatorEpoch, long txnFirstOffset) {
         coordinatorEpoch = snapshotCoordinatorEpoch;
         currentTxnFirstOffset = txnFirstOffset;
+    }
+
+    /// A copy without its transaction and the batches from `end` on; empty if all that it remembers are among those.
+    Optional<ProducerState> before(long end) {
+        if (count > 0 && !reachesBefore(end)) {
+            return Optional.empty();
+        }
+        var earlier = new ProducerState(producerId);
+        earlier.startEpoch(epoch);
+        earlier.active(lastTimestampMs);
+        earlier.restore(coordinatorEpoch, NO_OFFSET);
+        earlier.copyBatches(this);
+        earlier.truncateTo(end);
+        return Optional.of(earlier);
     }
 
     void write(ByteBuf buffer) {

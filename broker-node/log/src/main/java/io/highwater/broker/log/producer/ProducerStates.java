@@ -126,6 +126,15 @@ public final class ProducerStates {
         producers.values().forEach(state -> state.write(buffer));
     }
 
+    /// As [#write], for a reader that learns the rest from the batches from `end` on.
+    void writeBefore(long end, ByteBuf buffer) {
+        var earlier = producers.values().stream()
+                .flatMap(state -> state.before(end).stream())
+                .toList();
+        buffer.writeInt(earlier.size());
+        earlier.forEach(state -> state.write(buffer));
+    }
+
     /// The producers that [#write] has written down.
     public static ProducerStates read(ByteBuf buffer) {
         var all = new ProducerStates();

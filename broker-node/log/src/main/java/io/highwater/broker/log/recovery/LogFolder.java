@@ -1,6 +1,7 @@
 package io.highwater.broker.log.recovery;
 
 import io.highwater.broker.log.epoch.EpochCheckpoint;
+import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.producer.ProducerSnapshots;
 import io.highwater.broker.log.segment.Segment;
 import io.highwater.broker.log.segment.SegmentFiles;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// The directory of a partition: removes what interrupted work has left, and finds the segments.
@@ -49,6 +51,7 @@ final class LogFolder {
             SegmentNames.offset(entry.name(), SegmentNames.LOG)
                     .ifPresent(offset -> found.put(offset, files(offset, entry, files)));
         }
+        removeTiered(files, found);
         removeOrphans(files, found);
         var segments = new ArrayList<Segment>(found.size());
         found.values().forEach(segment -> segments.add(Segment.existing(disk, directory, segment, maxIndexBytes)));
@@ -88,10 +91,22 @@ final class LogFolder {
         return entry == null ? SegmentFiles.MISSING : entry.size();
     }
 
+    /// A crash may bring back some of the segments that were dropped in favour of the object store, and not others.
+    private void removeTiered(Map<String, DiskEntry> files, NavigableMap<Long, SegmentFiles> found) {
+        long localStart = found.descendingKeySet().stream()
+                .filter(offset -> files.containsKey(SegmentNames.name(offset, Prehistory.SUFFIX)))
+                .findFirst()
+                .orElse(0L);
+        var tiered = found.headMap(localStart);
+        tiered.keySet().forEach(offset -> delete(SegmentNames.name(offset, SegmentNames.LOG)));
+        tiered.clear();
+    }
+
     /// An index without a log is what a crash between two deletions leaves.
     private void removeOrphans(Map<String, DiskEntry> files, Map<Long, SegmentFiles> found) {
         for (var name : files.keySet()) {
-            for (var suffix : List.of(SegmentNames.INDEX, SegmentNames.TIME_INDEX, SegmentNames.TXN_INDEX)) {
+            for (var suffix :
+                    List.of(SegmentNames.INDEX, SegmentNames.TIME_INDEX, SegmentNames.TXN_INDEX, Prehistory.SUFFIX)) {
                 var offset = SegmentNames.offset(name, suffix);
                 if (offset.isPresent() && !found.containsKey(offset.getAsLong())) {
                     delete(name);

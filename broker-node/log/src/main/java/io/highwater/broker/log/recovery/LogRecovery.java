@@ -2,6 +2,7 @@ package io.highwater.broker.log.recovery;
 
 import io.highwater.broker.log.epoch.EpochCheckpoint;
 import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.BatchScanner.Damage;
 import io.highwater.broker.log.segment.CorruptBatchException;
@@ -50,8 +51,17 @@ public final class LogRecovery {
         this.epochsVersionOnDisk = epochs.version();
     }
 
-    /// Runs the recovery.
+    /// Runs the recovery of a log that is wholly on the disk.
     public RecoveredLog recover() {
+        return recover(false);
+    }
+
+    /// @param isTiered whether the log may start before its first segment
+    public RecoveredLog recover(boolean isTiered) {
+        folder.segments().stream()
+                .findFirst()
+                .flatMap(first -> Prehistory.read(disk, directory, first.baseOffset()))
+                .ifPresent(prehistory -> prehistory.restore(epochs));
         loadSegments(folder.segments());
         confirmLast(Integer.MAX_VALUE);
         var logStartOffset = settings.logStartOffset();
@@ -63,11 +73,12 @@ public final class LogRecovery {
         } else if (logStartOffset > nextOffset) {
             startAnew(logStartOffset);
         }
-        logStartOffset = Math.max(logStartOffset, segments.first().baseOffset());
+        var localStartOffset = Math.max(logStartOffset, segments.first().baseOffset());
+        logStartOffset = isTiered ? Math.max(0, logStartOffset) : localStartOffset;
         epochs.truncateFromEnd(nextOffset);
         epochs.truncateFromStart(logStartOffset);
         var producers = new ProducerRecovery(directory, folder.snapshots(), settings, listener)
-                .recover(segments, logStartOffset, nextOffset, markersFound);
+                .recover(segments, localStartOffset, nextOffset, markersFound);
         var recoveryPoint = settings.cleanShutdown() ? nextOffset : Math.min(settings.recoveryPoint(), nextOffset);
         return new RecoveredLog(
                 segments,

@@ -83,7 +83,7 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest,
             return refusal(
                     call, id, partition.isOffline() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
-        ErrorCode error = partition.deleteRecords(before);
+        ErrorCode error = partition.upkeep().deleteRecords(before);
         if (error != ErrorCode.NONE) {
             return refusal(call, id, error);
         }

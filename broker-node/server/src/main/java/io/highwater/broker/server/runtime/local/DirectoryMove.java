@@ -124,8 +124,10 @@ final class DirectoryMove implements FutureReplica {
     /// What an earlier life has copied may be more than was committed, and may have been taken back since.
     private void dropUncommitted(PartitionLog log) {
         if (partition.isInUse()) {
-            partition.deleteLater(
-                    log.truncateTo(partition.highWatermark(), partition.shard().nowMs()));
+            partition
+                    .upkeep()
+                    .deleteLater(log.truncateTo(
+                            partition.highWatermark(), partition.shard().nowMs()));
         }
     }
 
@@ -269,7 +271,9 @@ final class DirectoryMove implements FutureReplica {
     private void beginWhereItBegins(PartitionLog log) {
         long start = partition.logStartOffset();
         if (log.nextOffset() < start) {
-            partition.deleteLater(log.truncateFully(start, partition.shard().nowMs()));
+            partition
+                    .upkeep()
+                    .deleteLater(log.truncateFully(start, partition.shard().nowMs()));
         } else {
             log.deleteRecords(start);
         }

@@ -169,8 +169,10 @@ public final class Following implements Role {
         if (isLoss) {
             partition.lost(truncation.lostTo() - truncation.lostFrom());
         }
-        partition.deleteLater(
-                log.truncateTo(truncation.offset(), partition.shard().nowMs()));
+        partition
+                .upkeep()
+                .deleteLater(
+                        log.truncateTo(truncation.offset(), partition.shard().nowMs()));
         partition.cut();
         return ErrorCode.NONE;
     }
@@ -180,7 +182,9 @@ public final class Following implements Role {
                 .addKeyValue("partition", partition.id())
                 .addKeyValue("offset", offset)
                 .log("the leader's log begins behind the end of ours; starting over there");
-        partition.deleteLater(log.truncateFully(offset, partition.shard().nowMs()));
+        partition
+                .upkeep()
+                .deleteLater(log.truncateFully(offset, partition.shard().nowMs()));
         partition.cut();
         return ErrorCode.NONE;
     }

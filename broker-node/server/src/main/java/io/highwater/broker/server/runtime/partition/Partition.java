@@ -8,9 +8,7 @@ import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.ScrubTask;
 import io.highwater.broker.log.producer.ProducerState;
-import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.DamagedRange;
-import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -28,8 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /// One partition that has a replica here: its log, this node's role, and the fetches that wait for more records.
 ///
 /// The log stays when the leader changes; [Role] is what comes and goes. A map of this file: plain facts, the role,
-/// append, read, replication, deletion, the disk, the end.
+/// append, waiting fetches, the disk, the end.
 ///
 /// Thread-safety: none; owned by its shard.
 public final class Partition {
@@ -51,11 +47,11 @@ public final class Partition {
     private final PartitionLog log;
     private final LogEpochs epochs;
     private final Shard shard;
-    private final Background background;
     private final LogMetrics metrics;
     private final ProduceLane lane;
     private final GroupCommit commit;
     private final PartitionCompaction compaction;
+    private final PartitionUpkeep upkeep;
     private final PartitionReader reader;
     private final Stall stall = new Stall();
     private final Set<FetchWaiter> parked = new LinkedHashSet<>();
@@ -64,8 +60,6 @@ public final class Partition {
     private Consumer<Throwable> onFault = _ -> {};
     private Runnable onDamage = () -> {};
     private Runnable onCut = () -> {};
-    private IntConsumer onProducers = _ -> {};
-    private int producers;
     private ThrottledReplicas throttledHere = ThrottledReplicas.NONE;
     private ThrottledReplicas throttledThere = ThrottledReplicas.NONE;
     private @Nullable FutureReplica future;
@@ -87,13 +81,13 @@ public final class Partition {
         this.log = log;
         this.epochs = new LogEpochs(log);
         this.shard = shard;
-        this.background = background;
         this.metrics = metrics;
         this.lane = new ProduceLane(shard, background, log::config);
         this.commit = new GroupCommit(this, flushes);
         this.compaction = new PartitionCompaction(this, background);
+        this.upkeep = new PartitionUpkeep(this, background);
         this.reader = new PartitionReader(this, epochs);
-        this.role = new Leaderless(-1, Math.clamp(highWatermark, log.logStartOffset(), log.nextOffset()));
+        this.role = new Leaderless(-1, Math.clamp(highWatermark, log.localStartOffset(), log.nextOffset()));
     }
 
     // --- plain facts
@@ -172,6 +166,11 @@ public final class Partition {
         if (ended.equals(future)) {
             future = null;
         }
+    }
+
+    /// Its retention, its producers and the search for damage.
+    public PartitionUpkeep upkeep() {
+        return upkeep;
     }
 
     /// What compaction does here.
@@ -351,7 +350,7 @@ public final class Partition {
         if (bytes > 0) {
             metrics.appended(bytes);
         }
-        countProducers();
+        upkeep.countProducers();
         commit.appended(bytes, rolled);
         if (!watches.isEmpty()) {
             watches.forEach(isAwaitedFrom(log.nextOffset() - 1) ? watch -> watch.appended(bytes) : ReplicaWatch::news);
@@ -374,6 +373,12 @@ public final class Partition {
         }
     }
 
+    void startMoved() {
+        wakeParked();
+        // Or the records would be back when a follower leads.
+        wakeFollowers();
+    }
+
     // --- waiting fetches
 
     /// Calls the waiter once when there is more to read, or less, or the role has changed.
@@ -385,7 +390,7 @@ public final class Partition {
         parked.remove(waiter);
     }
 
-    private void wakeParked() {
+    void wakeParked() {
         if (!parked.isEmpty()) {
             List<FetchWaiter> woken = List.copyOf(parked);
             parked.clear();
@@ -409,104 +414,42 @@ public final class Partition {
         log.producers().forEach(visitor);
     }
 
-    /// How many producers it remembered when it was last counted.
-    int producers() {
-        return producers;
-    }
+    // --- released names of its upkeep
 
-    /// Tells from now on how many more producers are remembered, or fewer: at first all of them.
-    void onProducers(IntConsumer listener) {
-        onProducers = listener;
-        producers = 0;
-        countProducers();
-    }
-
-    private void countProducers() {
-        int now = log.producers().count();
-        if (now != producers) {
-            int change = now - producers;
-            producers = now;
-            onProducers.accept(change);
-        }
-    }
-
-    /// When each of its producers was last active.
-    LongStream producerActivity() {
-        return log.producers().activity();
-    }
-
-    /// Forgets producers that were not active for `silentMs`.
-    ///
-    /// @return how many
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public int forgetProducers(long nowMs, long silentMs) {
-        int forgotten = log.expireProducers(nowMs, silentMs);
-        countProducers();
-        return forgotten;
+        return upkeep.forgetProducers(nowMs, silentMs);
     }
 
-    // --- deletion
-
-    /// Takes everything before `offset` from readers; -1 means all that they can see. A log that is only compacted
-    /// loses nothing this way.
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public ErrorCode deleteRecords(long offset) {
-        if (!log.config().deletes()) {
-            return ErrorCode.POLICY_VIOLATION;
-        }
-        long before = offset == -1 ? highWatermark() : offset;
-        if (before > highWatermark()) {
-            return ErrorCode.OFFSET_OUT_OF_RANGE;
-        }
-        ErrorCode error = log.deleteRecords(before);
-        wakeParked();
-        // Or they would be back when a follower leads.
-        watches.forEach(ReplicaWatch::urgent);
-        return error;
+        return upkeep.deleteRecords(offset);
     }
 
-    /// Drops what retention does not keep, and producers that have been silent for long.
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public void cleanUp(long producerExpirationMs) {
-        if (closing || offline) {
-            return;
-        }
-        forgetProducers(shard.nowMs(), producerExpirationMs);
-        try {
-            DeletionTask deletion = log.deleteOldSegments(shard.nowMs(), highWatermark());
-            if (!deletion.isEmpty()) {
-                LOG.atInfo()
-                        .addKeyValue("partition", id)
-                        .addKeyValue("offset", log.logStartOffset())
-                        .log("dropped old segments");
-                deleteLater(deletion);
-                wakeParked();
-            }
-        } catch (DiskFullException e) {
-            LOG.atDebug().addKeyValue("partition", id).setCause(e).log("no room to drop old segments; tried again");
-        } catch (DirectoryFaultException | CorruptBatchException e) {
-            reader.unreadable(e);
-        }
+        upkeep.cleanUp(producerExpirationMs);
     }
 
-    /// Files that are no longer part of the log go after a while: a client may still be reading them.
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public void deleteLater(DeletionTask deletion) {
-        if (!deletion.isEmpty()) {
-            shard.schedule(deletion.delayMs(), () -> background.run(new Removal(id, deletion)));
-        }
+        upkeep.deleteLater(deletion);
     }
 
-    /// The next closed segment to be read again; see [Scrubber].
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public Optional<ScrubTask> prepareScrub(long fromOffset) {
-        return closing || offline
-                ? Optional.empty()
-                : log.scrubber().prepare(fromOffset).or(() -> log.scrubber().prepareActive(fromOffset));
+        return upkeep.prepareScrub(fromOffset);
     }
 
+    /// @deprecated see [#upkeep]
+    @Deprecated
     public List<DamagedRange> scrubbed(ScrubTask task) {
-        try {
-            return closing || offline ? List.of() : log.scrubber().scrubbed(task);
-        } catch (DirectoryFaultException | CorruptBatchException e) {
-            reader.unreadable(e);
-            return List.of();
-        }
+        return upkeep.scrubbed(task);
     }
 
     // --- the disk

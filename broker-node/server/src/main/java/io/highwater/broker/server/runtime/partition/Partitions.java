@@ -69,7 +69,7 @@ public final class Partitions {
     /// Only on the shard that owns the partition.
     public void add(Partition partition) {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
-        partition.onProducers(producers::changed);
+        partition.upkeep().onProducers(producers::changed);
     }
 
     /// Only on the shard that owns the partition.
@@ -77,8 +77,8 @@ public final class Partitions {
     public Partition remove(TopicPartition id) {
         Partition removed = byShard.get(shards.of(id).id()).remove(id);
         if (removed != null) {
-            producers.changed(-removed.producers());
-            removed.onProducers(_ -> {});
+            producers.changed(-removed.upkeep().producers());
+            removed.upkeep().onProducers(_ -> {});
         }
         return removed;
     }

@@ -129,7 +129,7 @@ final class StateHost implements Host {
         Gather.gather(partition.shard(), coordinator.snapshots(), _ -> partition.shard(), this::append)
                 .thenAccept(errors -> {
                     if (unavailability == ErrorCode.NONE && errors.stream().allMatch(ErrorCode.NONE::equals)) {
-                        partition.deleteRecords(offset);
+                        partition.upkeep().deleteRecords(offset);
                     }
                 });
     }

@@ -71,7 +71,7 @@ public final class Maintenance {
         long expirationMs = producerExpirationMs.getAsLong();
         partitions
                 .survey(shard, partition -> {
-                    partition.cleanUp(expirationMs);
+                    partition.upkeep().cleanUp(expirationMs);
                     return partition.id();
                 })
                 .whenComplete((_, _) -> {
@@ -87,7 +87,9 @@ public final class Maintenance {
                 .survey(
                         shard,
                         partition -> partition.isInUse()
-                                ? partition.forgetProducers(partition.shard().nowMs(), expirationMs)
+                                ? partition
+                                        .upkeep()
+                                        .forgetProducers(partition.shard().nowMs(), expirationMs)
                                 : 0)
                 .whenComplete((_, _) -> {
                     if (!stopped) {

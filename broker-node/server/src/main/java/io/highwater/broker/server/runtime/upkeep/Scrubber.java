@@ -151,7 +151,7 @@ public final class Scrubber implements AutoCloseable {
     /// A closed segment is opened when it is first needed, and that may fail.
     private Optional<ScrubTask> prepare(Partition partition) {
         try {
-            return partition.prepareScrub(fromOffset);
+            return partition.upkeep().prepareScrub(fromOffset);
         } catch (DirectoryFaultException e) {
             partition.reader().unreadable(e);
             return Optional.empty();
@@ -190,7 +190,8 @@ public final class Scrubber implements AutoCloseable {
         shards.of(id)
                 .<List<DamagedRange>>ask(() -> {
                     Partition partition = partitions.find(id);
-                    List<DamagedRange> damage = partition == null ? List.of() : partition.scrubbed(task);
+                    List<DamagedRange> damage =
+                            partition == null ? List.of() : partition.upkeep().scrubbed(task);
                     task.close();
                     return CompletableFuture.completedFuture(damage);
                 })

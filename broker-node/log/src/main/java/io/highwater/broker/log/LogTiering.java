@@ -1,0 +1,139 @@
+package io.highwater.broker.log;
+
+import io.highwater.broker.log.cleanup.Retention;
+import io.highwater.broker.log.index.AbortedTransaction;
+import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.segment.CorruptBatchException;
+import io.highwater.broker.log.segment.Segments;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+
+/// A log's side of tiered storage: what can be uploaded, and dropping what has been. It does not know the store.
+///
+/// Thread-safety: none but for [#save]; owned by the log's shard.
+public final class LogTiering {
+    /// A range ends after so many aborts, because they are held in memory for its upload and for its readers.
+    private static final int MAX_ABORTED = 10_000;
+
+    private final SegmentedLog log;
+    private final Segments segments;
+    private final LogReader reader;
+    private final LogWriter writer;
+    private final FailStop failStop;
+
+    LogTiering(SegmentedLog log, LogReader reader, LogWriter writer, FailStop failStop) {
+        this.log = log;
+        this.segments = log.segments();
+        this.reader = reader;
+        this.writer = writer;
+        this.failStop = failStop;
+    }
+
+    /// Where the active segment begins.
+    public long closedEnd() {
+        return segments.active().baseOffset();
+    }
+
+    /// Whether the batch at `offset` lies in a segment that is closed, flushed, and wholly before `stableOffset`.
+    public boolean canUpload(long offset, long stableOffset) {
+        var limit =
+                Math.min(closedEnd(), Math.min(stableOffset, log.durability().recoveryPoint()));
+        return offset < limit
+                && segments.find(offset)
+                        .filter(found -> endOf(found.slot()) <= limit)
+                        .isPresent();
+    }
+
+    /// From an offset that [#canUpload] to the end of its segment. Replicas roll at different offsets, so a new leader
+    /// may begin in the middle of one.
+    ///
+    /// @throws CorruptBatchException when the segment is known to be damaged
+    public SegmentRange range(long offset) {
+        var found = segments.find(offset).orElseThrow();
+        var segment = found.segment();
+        var markers = new ArrayList<AbortedTransaction>();
+        var isWhole = segment.transactionIndex()
+                .visitFrom(offset, entry -> markers.add(entry) && markers.size() < MAX_ABORTED);
+        var end = isWhole ? endOf(found.slot()) : markers.getLast().lastOffset() + 1;
+        var aborted = reader.abortedTransactions(offset, end);
+        var position = found.batch().position();
+        var size = (isWhole ? segment.size() : segment.endBefore(end)) - position;
+        var records = segment.batches().slice(position, size);
+        if (records.sizeInBytes() < size) {
+            records.release();
+            throw new CorruptBatchException(
+                    segment.batches().path(), (long) position + records.sizeInBytes(), "it waits for its repair");
+        }
+        return new SegmentRange(
+                offset, end, log.epochs().epochOf(end - 1), segment.lastAppendMs(), records, aborted, prehistory(end));
+    }
+
+    /// Bytes on the disk from the batch at `offset` on.
+    public long bytesFrom(long offset) {
+        return segments.find(offset)
+                .map(found -> IntStream.range(found.slot(), segments.count())
+                                .mapToLong(slot -> segments.get(slot).size())
+                                .sum()
+                        - found.batch().position())
+                .orElse(0L);
+    }
+
+    /// The beginning of the first segment that local retention keeps, or that is active or reaches beyond `limit`.
+    public long retainedFrom(long limit, long nowMs) {
+        return segments.get(Math.min(expired(limit, nowMs), segments.count() - 1))
+                .baseOffset();
+    }
+
+    /// Closes the active segment if local retention does not keep it. A quiet log would never upload it otherwise.
+    public void rollIfExpired(long nowMs) {
+        if (expired(log.nextOffset(), nowMs) == segments.count()) {
+            failStop.requireNoFault();
+            writer.roll(nowMs);
+        }
+    }
+
+    private int expired(long limit, long nowMs) {
+        var config = log.config().tiering();
+        return new Retention(config.localRetentionMs(), config.localRetentionBytes(), log.startOffset(), limit)
+                .expired(segments, log.nextOffset(), nowMs);
+    }
+
+    private long endOf(int slot) {
+        return segments.endOf(slot, log.nextOffset());
+    }
+
+    /// @param offset at most the last stable offset
+    public Prehistory prehistory(long offset) {
+        return Prehistory.before(offset, log.epochs(), writer.producers());
+    }
+
+    /// Must precede [#beginAt], or be undone by [#discard]. Blocking; any thread.
+    public void save(Prehistory prehistory) {
+        log.disk().replace(Prehistory.file(log.directory(), prehistory.offset()), prehistory.toBytes());
+    }
+
+    public void discard(Prehistory saved) {
+        log.disk().delete(Prehistory.file(log.directory(), saved.offset()));
+    }
+
+    /// Drops the segments before the offset of the prehistory. A log that does not reach so far goes on there.
+    ///
+    /// @param startOffset from where the store has the records
+    /// @return what is to be deleted later
+    public DeletionTask beginAt(Prehistory saved, long startOffset, long nowMs) {
+        return failStop.guard(() -> {
+            if (saved.offset() > log.nextOffset()) {
+                var deletion = log.restartBehind(saved, startOffset, nowMs);
+                writer.restarted(saved.producers());
+                return deletion;
+            }
+            var slot = segments.floor(saved.offset());
+            if (segments.get(slot).baseOffset() == saved.offset()) {
+                return log.dropOldest(slot);
+            }
+            // The log has changed while the file was written.
+            discard(saved);
+            return log.dropOldest(0);
+        });
+    }
+}

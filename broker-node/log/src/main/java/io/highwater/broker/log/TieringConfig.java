@@ -1,0 +1,30 @@
+package io.highwater.broker.log;
+
+import io.highwater.broker.settings.Settings;
+import java.util.Map;
+
+/// Whether a log has its older part in an object store, and what stays on the disk.
+///
+/// @param enabled             `remote.storage.enable`
+/// @param copies              false while `remote.log.copy.disable` is set
+/// @param deletesOnDisable    `remote.log.delete.on.disable`
+/// @param localRetentionMs    `local.retention.ms`, or what it stands for; negative for no limit
+/// @param localRetentionBytes `local.retention.bytes`, likewise
+public record TieringConfig(
+        boolean enabled, boolean copies, boolean deletesOnDisable, long localRetentionMs, long localRetentionBytes) {
+    public static final TieringConfig OFF = new TieringConfig(false, true, false, -1, -1);
+
+    private static final long AS_TOTAL = -2;
+
+    static TieringConfig of(Map<String, String> settings) {
+        boolean copies = !Settings.REMOTE_COPY_DISABLE.in(settings);
+        long ms = Settings.LOCAL_RETENTION_MS.in(settings);
+        long bytes = Settings.LOCAL_RETENTION_BYTES.in(settings);
+        return new TieringConfig(
+                Settings.REMOTE_STORAGE.in(settings),
+                copies,
+                Settings.REMOTE_DELETE_ON_DISABLE.in(settings),
+                ms == AS_TOTAL || !copies ? Settings.RETENTION_MS.in(settings) : ms,
+                bytes == AS_TOTAL || !copies ? Settings.RETENTION_BYTES.in(settings) : bytes);
+    }
+}

@@ -1,0 +1,115 @@
+package io.highwater.broker.log.producer;
+
+import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.segment.SegmentNames;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.protocol.record.Crc32C;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// What a log must know of the records before an offset when they are only in the object store: their leader epochs
+/// and their producers. Transactions that began there are decided, so none counts as open.
+///
+/// As the file `<offset>.prehistory` it is durable before the segments go. Together with a segment of that offset it
+/// tells recovery where the local log begins, whichever other changes a crash has undone.
+///
+/// Format: u32 CRC-32C of the rest, i16 version, i64 offset, i32 count, for each epoch i32 epoch and i64 start
+/// offset, then [ProducerStates#write]. Thread-safety: immutable.
+public final class Prehistory {
+    /// Ending of the file name.
+    public static final String SUFFIX = ".prehistory";
+
+    private static final short VERSION = 1;
+    private static final int VERSION_POSITION = 4;
+    private static final int OFFSET_POSITION = 6;
+    private static final int COUNT_POSITION = 14;
+    private static final int EPOCH_SIZE = 12;
+
+    private final byte[] content;
+
+    private Prehistory(byte[] content) {
+        this.content = content;
+    }
+
+    /// From what a log knows at its end.
+    ///
+    /// @param offset at most the last stable offset
+    public static Prehistory before(long offset, LeaderEpochs epochs, ProducerStates producers) {
+        var earlier = epochs.copy();
+        earlier.truncateFromEnd(offset);
+        var buffer = Unpooled.buffer()
+                .writeInt(0)
+                .writeShort(VERSION)
+                .writeLong(offset)
+                .writeInt(earlier.count());
+        for (var i = 0; i < earlier.count(); i++) {
+            buffer.writeInt(earlier.epochAt(i)).writeLong(earlier.startOffsetAt(i));
+        }
+        producers.writeBefore(offset, buffer);
+        return new Prehistory(ByteBufUtil.getBytes(buffer.setInt(0, checksum(buffer))));
+    }
+
+    /// Empty when the bytes are not those of [#toBytes].
+    public static Optional<Prehistory> of(byte[] content) {
+        var buffer = Unpooled.wrappedBuffer(content);
+        return content.length > COUNT_POSITION
+                        && buffer.getInt(0) == checksum(buffer)
+                        && buffer.getShort(VERSION_POSITION) == VERSION
+                ? Optional.of(new Prehistory(content.clone()))
+                : Optional.empty();
+    }
+
+    /// Empty when there is no such file, or it is damaged, which is reported.
+    public static Optional<Prehistory> read(Disk disk, Path directory, long offset) {
+        var file = file(directory, offset);
+        if (offset == 0 || !disk.exists(file)) {
+            return Optional.empty();
+        }
+        var found = of(disk.readAll(file));
+        if (found.isEmpty()) {
+            disk.reportDamage(file, "it is not what was written; the snapshots and the epoch checkpoint count instead");
+        }
+        return found;
+    }
+
+    public static Path file(Path directory, long offset) {
+        return SegmentNames.file(directory, offset, SUFFIX);
+    }
+
+    private static int checksum(ByteBuf buffer) {
+        return (int) Crc32C.compute(buffer, VERSION_POSITION, buffer.writerIndex() - VERSION_POSITION);
+    }
+
+    /// Where the local log begins.
+    public long offset() {
+        return Unpooled.wrappedBuffer(content).getLong(OFFSET_POSITION);
+    }
+
+    /// Replaces what `epochs` says about the records before the offset.
+    public void restore(LeaderEpochs epochs) {
+        var own = epochs.copy();
+        epochs.clear();
+        var buffer = Unpooled.wrappedBuffer(content).skipBytes(COUNT_POSITION);
+        for (var left = buffer.readInt(); left > 0; left--) {
+            epochs.assign(buffer.readInt(), buffer.readLong());
+        }
+        for (var i = 0; i < own.count(); i++) {
+            if (own.startOffsetAt(i) >= offset() && own.epochAt(i) > epochs.latestEpoch()) {
+                epochs.assign(own.epochAt(i), own.startOffsetAt(i));
+            }
+        }
+    }
+
+    /// A new copy each time.
+    public ProducerStates producers() {
+        var buffer = Unpooled.wrappedBuffer(content).skipBytes(COUNT_POSITION);
+        return ProducerStates.read(buffer.skipBytes(buffer.readInt() * EPOCH_SIZE));
+    }
+
+    public byte[] toBytes() {
+        return content.clone();
+    }
+}
