@@ -64,6 +64,16 @@ class OffsetsTest {
     }
 
     @Test
+    void aNewCoordinatorDoesNotVouchForACommitThatItHasOnlyLoaded() {
+        var same = commitRequest(host.stableGroup(1).getFirst(), 1, "events", 0, 42);
+        host.commitNow(same, 9);
+        host.restart();
+        host.appendsComplete = false;
+
+        assertThat(host.isAnswered(host.commit(same, 9))).isFalse();
+    }
+
+    @Test
     void aRepeatedCommitIsWrittenWhenAnotherIsOnItsWay() {
         var member = host.stableGroup(1).getFirst();
         host.commitNow(commitRequest(member, 1, "events", 0, 42), 9);

@@ -37,6 +37,10 @@ public final class OffsetCommits {
     private final Groups groups;
     private final Effects effects;
 
+    /// Whether the last commit reached all replicas, and with it the log before it. Until then a repeated commit is
+    /// written: the offsets that a new coordinator has loaded may be on no other replica.
+    private boolean isLogCommitted;
+
     public OffsetCommits(OffsetSettings settings, Groups groups, Effects effects) {
         this.settings = settings;
         this.groups = groups;
@@ -134,7 +138,7 @@ public final class OffsetCommits {
     }
 
     private boolean changeNothing(Group group, List<Commit> commits) {
-        if (!group.kind().isAtWork()) {
+        if (!isLogCommitted || !group.kind().isAtWork()) {
             return false;
         }
         // The time of a commit may decide when its offset expires.
@@ -164,6 +168,7 @@ public final class OffsetCommits {
                 .map(commit -> OffsetRecords.offset(group, commit.partition(), commit.offset()))
                 .toList();
         effects.append(entries, group.owner(), producer, (error, _) -> {
+            isLogCommitted = error == ErrorCode.NONE;
             for (var commit : commits) {
                 group.offsets().commitEnded(commit.partition());
                 if (error == ErrorCode.NONE) {
