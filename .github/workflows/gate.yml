@@ -36,6 +36,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # For MinIO.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       # Not the cache of setup-java: it looks in $HOME, which in a container is not the home that Maven uses.
       - uses: actions/cache@v5
         with:

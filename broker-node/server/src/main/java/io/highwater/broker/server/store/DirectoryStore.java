@@ -1,0 +1,177 @@
+package io.highwater.broker.server.store;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.highwater.files.FileFault;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+
+/// Objects as files. Several nodes may share the directory if its file system has locks. A write that a crash has
+/// interrupted leaves a file whose name begins with its key, and which is listed like an object.
+public final class DirectoryStore implements ObjectStore {
+    private static final int PIECE_BYTES = 128 * 1024;
+    private static final int LOCK_ATTEMPTS = 1_000;
+    private static final long LOCK_PAUSE_NS = 5_000_000;
+
+    /// A file lock belongs to the whole process, which may run several nodes.
+    private static final Object IN_THIS_PROCESS = new Object();
+
+    private final Path root;
+
+    /// @param root is created by the first write
+    public DirectoryStore(Path root) {
+        this.root = root.toAbsolutePath().normalize();
+    }
+
+    @Override
+    public Optional<Stored> get(String key) {
+        try {
+            byte[] content = Files.readAllBytes(root.resolve(key));
+            return Optional.of(new Stored(content, Digests.sha256Hex(content)));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw fault(e);
+        }
+    }
+
+    @Override
+    public boolean read(String key, long position, int length, Sink sink) {
+        try (var channel = FileChannel.open(root.resolve(key))) {
+            InputStream in = Channels.newInputStream(channel.position(position));
+            for (long done = 0; done < length; done += PIECE_BYTES) {
+                var piece = new byte[(int) Math.min(PIECE_BYTES, length - done)];
+                if (in.readNBytes(piece, 0, piece.length) < piece.length) {
+                    return false;
+                }
+                sink.write(piece, done);
+            }
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        } catch (IOException e) {
+            throw fault(e);
+        }
+    }
+
+    @Override
+    public void put(String key, Content content) {
+        try {
+            write(root.resolve(key), root.resolve(key + "." + UUID.randomUUID() + ".tmp"), content);
+        } catch (IOException e) {
+            throw fault(e);
+        }
+    }
+
+    @Override
+    public Optional<String> replace(String key, String version, byte[] content) {
+        synchronized (IN_THIS_PROCESS) {
+            try (var lock = FileChannel.open(create(root).resolve(".lock"), CREATE, WRITE)) {
+                await(lock);
+                if (!get(key).map(Stored::version).orElse(ABSENT).equals(version)) {
+                    return Optional.empty();
+                }
+                write(root.resolve(key), root.resolve(key + ".tmp"), Content.of(content));
+                return Optional.of(Digests.sha256Hex(content));
+            } catch (IOException e) {
+                throw fault(e);
+            }
+        }
+    }
+
+    private void await(FileChannel lock) throws IOException {
+        for (int attempt = 0; lock.tryLock() == null; attempt++) {
+            if (attempt == LOCK_ATTEMPTS) {
+                throw new StoreException("another process keeps %s locked; look for a node that hangs".formatted(root));
+            }
+            LockSupport.parkNanos(LOCK_PAUSE_NS);
+        }
+    }
+
+    private static void write(Path file, Path temporary, Content content) throws IOException {
+        Path folder = create(parent(file));
+        try (var channel = FileChannel.open(temporary, CREATE, WRITE, TRUNCATE_EXISTING);
+                InputStream in = content.bytes().get()) {
+            in.transferTo(Channels.newOutputStream(channel));
+            channel.force(true);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        force(folder);
+    }
+
+    private static Path create(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Path parent = create(parent(folder));
+            Files.createDirectories(folder);
+            force(parent);
+        }
+        return folder;
+    }
+
+    private static void force(Path folder) throws IOException {
+        try (var channel = FileChannel.open(folder)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        var keys = new ArrayList<String>();
+        try (var children = Files.newDirectoryStream(root.resolve(folder))) {
+            for (Path child : children) {
+                String key = folder + child.getFileName();
+                keys.addAll(Files.isDirectory(child) ? list(key + "/") : List.of(key));
+            }
+        } catch (NoSuchFileException _) {
+            // A folder exists only while it has objects.
+        } catch (IOException e) {
+            throw fault(e);
+        }
+        return keys;
+    }
+
+    @Override
+    public void delete(String key) {
+        try {
+            for (Path path = root.resolve(key); !path.equals(root); path = parent(path)) {
+                Files.deleteIfExists(path);
+            }
+        } catch (DirectoryNotEmptyException _) {
+            // The first folder that has other objects.
+        } catch (IOException e) {
+            throw fault(e);
+        }
+    }
+
+    private static Path parent(Path path) {
+        return Objects.requireNonNull(path.getParent());
+    }
+
+    private StoreException fault(IOException cause) {
+        return new StoreException(
+                "cannot use %s: %s; check highwater.remote.directory".formatted(root, FileFault.reason(root, cause)),
+                cause);
+    }
+
+    @Override
+    public String toString() {
+        return root.toString();
+    }
+}

@@ -1,0 +1,60 @@
+package io.highwater.broker.server.store;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What tiered storage asks of an object store. An object appears whole or not at all, and is durable and visible to
+/// all readers when its write returns. Keys are paths with `/`.
+///
+/// Every method blocks and may throw [StoreException]. A write that has thrown may still take effect, also later.
+/// Thread-safety: any thread.
+public interface ObjectStore extends AutoCloseable {
+    /// The version of an object that is not there.
+    String ABSENT = "";
+
+    /// @param version differs when the content does
+    @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
+    record Stored(byte[] content, String version) {}
+
+    /// @param bytes gives the same `size` bytes each time
+    record Content(long size, Supplier<InputStream> bytes) {
+        public static Content of(byte[] content) {
+            return new Content(content.length, () -> new ByteArrayInputStream(content));
+        }
+    }
+
+    /// Takes a download in pieces, on any thread. After a broken connection it gets earlier positions again.
+    interface Sink {
+        /// @param position counted from the beginning of the range
+        void write(byte[] piece, long position);
+    }
+
+    /// The whole of a small object; empty when there is none.
+    Optional<Stored> get(String key);
+
+    /// @param length at least 1
+    /// @return false when the object is missing or ends before the range does
+    boolean read(String key, long position, int length, Sink sink);
+
+    void put(String key, Content content);
+
+    /// Writes only if the object has this version. A version that is not [#ABSENT] may also match a missing object.
+    ///
+    /// @return the new version; empty when the object has another one, perhaps from an earlier attempt of this call
+    Optional<String> replace(String key, String version, byte[] content);
+
+    /// All keys in and below a folder, in no particular order.
+    ///
+    /// @param folder ends with `/`
+    List<String> list(String folder);
+
+    /// It is fine when there is no such object.
+    void delete(String key);
+
+    /// Calls that wait for the network fail soon.
+    @Override
+    default void close() {}
+}
