@@ -69,6 +69,11 @@ public final class PartitionFollower {
         return new FollowerStep.StartOver(offset);
     }
 
+    /// The log was cut, perhaps further than asked: it cannot end among records that are only in the object store.
+    public void truncated(long logEnd) {
+        highWatermark = Math.min(highWatermark, logEnd);
+    }
+
     /// The records of an answer are in the log.
     ///
     /// @return whether the high watermark moved

@@ -1,0 +1,91 @@
+package io.highwater.broker.core.tier;
+
+import io.netty.buffer.ByteBuf;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// The catalogue of one partition in the object store. It is replaced as a whole, and only if it is still the revision
+/// that the writer knows.
+///
+/// @param revision     rises with each write; 0 while there is none
+/// @param leaderEpoch  of its writer
+/// @param startOffset  of the log
+/// @param discardedEnd records before it were deleted from the store because tiering was switched off
+/// @param segments     without gaps or overlaps, from the one that holds the start
+/// @param abandoned    what an unclean election gave up. It is not served, but may be the only copy, and so stays
+///     until it is too old.
+public record Manifest(
+        long revision,
+        int leaderEpoch,
+        long startOffset,
+        long discardedEnd,
+        List<RemoteSegment> segments,
+        List<RemoteSegment> abandoned) {
+    public static final Manifest NONE = new Manifest(0, -1, 0, 0, List.of(), List.of());
+
+    public Manifest {
+        segments = List.copyOf(segments);
+        abandoned = List.copyOf(abandoned);
+        long end = segments.isEmpty()
+                ? startOffset
+                : Math.min(startOffset, segments.getFirst().baseOffset());
+        for (RemoteSegment segment : segments) {
+            if (segment.baseOffset() != end) {
+                throw new IllegalArgumentException("%s does not follow offset %s".formatted(segment, end));
+            }
+            end = segment.endOffset();
+        }
+    }
+
+    /// The first offset that is still to be uploaded.
+    public long endOffset() {
+        return segments.isEmpty() ? startOffset : segments.getLast().endOffset();
+    }
+
+    /// The segment that holds an offset.
+    public Optional<RemoteSegment> find(long offset) {
+        if (offset < startOffset || offset >= endOffset()) {
+            return Optional.empty();
+        }
+        var wanted = new RemoteSegment(offset, offset, 0, 0, 0, 0, 0);
+        int found = Collections.binarySearch(segments, wanted, Comparator.comparingLong(RemoteSegment::baseOffset));
+        return Optional.of(segments.get(found >= 0 ? found : -found - 2));
+    }
+
+    /// Up to where a replica may rely on the store. A segment counts only if the replica has all of it: should the
+    /// replica win an unclean election, it would have to give up the whole segment.
+    long safeEnd(TieredLog log) {
+        long end = find(log.highWatermark())
+                .map(RemoteSegment::baseOffset)
+                .orElse(Math.min(endOffset(), log.highWatermark()));
+        return find(end - 1).filter(segment -> segment.belongsTo(log)).isPresent() ? end : 0;
+    }
+
+    public long sizeInBytes() {
+        return segments.stream().mapToLong(RemoteSegment::sizeInBytes).sum();
+    }
+
+    /// Reads what [#write] has written.
+    public static Manifest read(ByteBuf in) {
+        return new Manifest(
+                in.readLong(), in.readInt(), in.readLong(), in.readLong(), readSegments(in), readSegments(in));
+    }
+
+    private static List<RemoteSegment> readSegments(ByteBuf in) {
+        return IntStream.range(0, in.readInt())
+                .mapToObj(_ -> RemoteSegment.read(in))
+                .toList();
+    }
+
+    /// The components in their order; each list begins with an i32 count.
+    public void write(ByteBuf out) {
+        out.writeLong(revision).writeInt(leaderEpoch).writeLong(startOffset).writeLong(discardedEnd);
+        for (List<RemoteSegment> list : List.of(segments, abandoned)) {
+            out.writeInt(list.size());
+            list.forEach(segment -> segment.write(out));
+        }
+    }
+}

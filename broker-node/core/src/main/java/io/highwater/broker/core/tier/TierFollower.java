@@ -1,0 +1,56 @@
+package io.highwater.broker.core.tier;
+
+import org.jspecify.annotations.Nullable;
+
+/// A follower only reads the store. It trusts a manifest that its own leader has written, and reads it anew before
+/// each thing that it does.
+public final class TierFollower implements TierRole {
+    private final int leaderEpoch;
+    private @Nullable Manifest loaded;
+
+    /// The end of the log when the leader said that the next records are in the store.
+    private long refusedOffset = -1;
+
+    public TierFollower(int leaderEpoch) {
+        this.leaderEpoch = leaderEpoch;
+    }
+
+    /// The leader does not send the records from `offset` on, because the store has them.
+    public void refused(long offset) {
+        refusedOffset = offset;
+    }
+
+    @Override
+    public void loaded(Manifest manifest) {
+        loaded = manifest;
+    }
+
+    @Override
+    public TierStep next(TieredLog log, long nowMs) {
+        Manifest manifest = loaded;
+        loaded = null;
+        boolean isBehind = refusedOffset == log.nextOffset();
+        if (!log.policy().enabled()
+                || (!isBehind && log.retainedFrom(log.highWatermark(), nowMs) <= log.localStartOffset())) {
+            return new TierStep.Rest();
+        }
+        if (manifest == null) {
+            return new TierStep.Load();
+        }
+        if (isBehind) {
+            return skip(manifest, log);
+        }
+        long retained = manifest.leaderEpoch() == leaderEpoch ? log.retainedFrom(manifest.safeEnd(log), nowMs) : 0;
+        return retained > log.localStartOffset() ? new TierStep.DropLocal(retained) : new TierStep.Rest();
+    }
+
+    private TierStep skip(Manifest manifest, TieredLog log) {
+        return manifest.leaderEpoch() == leaderEpoch
+                        && !manifest.segments().isEmpty()
+                        && manifest.endOffset() > log.nextOffset()
+                ? new TierStep.Skip(manifest)
+                : new TierStep.Blocked(
+                        "this replica waits for its leader's manifest; check the leader's health, and that all nodes"
+                                + " use the same store");
+    }
+}

@@ -1,0 +1,32 @@
+package io.highwater.broker.core.tier;
+
+/// What a replica does next for its remote tier. It takes one step at a time.
+public sealed interface TierStep {
+    /// Read the manifest, and tell [TierRole#loaded].
+    record Load() implements TierStep {}
+
+    /// Replace the manifest that was last loaded or published, and tell [TierLeader#published].
+    record Publish(Manifest manifest) implements TierStep {}
+
+    /// Upload from `offset` to the end of its segment, and tell [TierLeader#uploaded].
+    record Upload(long offset, long revision) implements TierStep {}
+
+    /// Delete the objects of earlier revisions that this manifest does not name, and tell [TierLeader#swept]. They can
+    /// never be published, so this is safe even for a leader that has been deposed.
+    record Sweep(Manifest manifest) implements TierStep {}
+
+    /// Take the records before `offset` from readers.
+    record MoveStart(long offset) implements TierStep {}
+
+    /// Drop the local segments before `offset`.
+    record DropLocal(long offset) implements TierStep {}
+
+    /// Empty the log, and go on behind the last segment of the manifest.
+    record Skip(Manifest manifest) implements TierStep {}
+
+    /// Tell the operator, and try again later.
+    record Blocked(String reason) implements TierStep {}
+
+    /// Nothing, until the log changes or some time has passed.
+    record Rest() implements TierStep {}
+}

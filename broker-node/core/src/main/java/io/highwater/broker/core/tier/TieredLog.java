@@ -1,0 +1,39 @@
+package io.highwater.broker.core.tier;
+
+/// A replica's log as far as tiering needs to know it.
+public interface TieredLog {
+    /// @param copies         false while uploads are paused; local retention is then the whole retention
+    /// @param retentionMs    over both tiers; negative for no limit
+    /// @param retentionBytes likewise
+    record Policy(boolean enabled, boolean copies, long retentionMs, long retentionBytes) {
+        boolean isTooOld(RemoteSegment segment, long nowMs) {
+            return retentionMs >= 0 && nowMs - segment.newestMs() > retentionMs;
+        }
+    }
+
+    Policy policy();
+
+    long startOffset();
+
+    /// First offset on the disk.
+    long localStartOffset();
+
+    long highWatermark();
+
+    long nextOffset();
+
+    /// The leader epoch that wrote an offset; -1 when it is unknown.
+    int epochOf(long offset);
+
+    /// Where the records of later epochs begin, or would.
+    long endOfEpoch(int epoch);
+
+    /// Whether the offset lies in a closed segment whose records and transactions no clean election can change.
+    boolean canUpload(long offset);
+
+    /// Bytes on the disk from an offset on.
+    long bytesFrom(long offset);
+
+    /// The beginning of the first segment that local retention keeps, or that is active or reaches beyond `limit`.
+    long retainedFrom(long limit, long nowMs);
+}

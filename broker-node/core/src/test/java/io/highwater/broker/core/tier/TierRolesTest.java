@@ -1,0 +1,194 @@
+package io.highwater.broker.core.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What the simulation of a cluster does not reach: unclean elections, changed settings, and limits.
+class TierRolesTest {
+    private static final int EPOCH = 2;
+
+    private final Log log = new Log();
+    private final TierLeader leader = new TierLeader(EPOCH);
+
+    /// Segments of ten records, a byte each. The epoch before has written all up to `epochStart`.
+    private static final class Log implements TieredLog {
+        Policy policy = new Policy(true, true, -1, -1);
+        long start;
+        long localStart;
+        long epochStart = Long.MAX_VALUE;
+        long end = 35;
+        boolean keepsLocal = true;
+
+        @Override
+        public Policy policy() {
+            return policy;
+        }
+
+        @Override
+        public long startOffset() {
+            return start;
+        }
+
+        @Override
+        public long localStartOffset() {
+            return Math.max(start, localStart);
+        }
+
+        @Override
+        public long highWatermark() {
+            return end;
+        }
+
+        @Override
+        public long nextOffset() {
+            return end;
+        }
+
+        @Override
+        public int epochOf(long offset) {
+            return offset < epochStart ? EPOCH - 1 : EPOCH;
+        }
+
+        @Override
+        public long endOfEpoch(int epoch) {
+            return epoch < EPOCH ? Math.min(end, epochStart) : end;
+        }
+
+        @Override
+        public boolean canUpload(long offset) {
+            return offset < end / 10 * 10;
+        }
+
+        @Override
+        public long bytesFrom(long offset) {
+            return end - offset;
+        }
+
+        @Override
+        public long retainedFrom(long limit, long nowMs) {
+            return keepsLocal ? localStart : limit / 10 * 10;
+        }
+    }
+
+    private static List<RemoteSegment> segments(long from, long to) {
+        return LongStream.iterate(from, base -> base < to, base -> base + 10)
+                .mapToObj(base -> new RemoteSegment(base, base + 10, 1, EPOCH - 1, 10, base, base))
+                .toList();
+    }
+
+    private static Manifest manifest(int epoch, long from, long to) {
+        return new Manifest(5, epoch, from, 0, segments(from, to), List.of());
+    }
+
+    private TierStep next() {
+        return leader.next(log, 100);
+    }
+
+    private Manifest publish() {
+        Manifest manifest = ((TierStep.Publish) next()).manifest();
+        leader.published(manifest);
+        return manifest;
+    }
+
+    private Manifest claim(long from, long to) {
+        leader.loaded(manifest(EPOCH - 1, from, to));
+        return publish();
+    }
+
+    @Test
+    void nothingIsDroppedOnTheStrengthOfAWriteWithoutAnAnswer() {
+        log.keepsLocal = false;
+        log.end = 15;
+        claim(0, 0);
+        assertThat(next()).isEqualTo(new TierStep.Upload(0, 6));
+        leader.uploaded(segments(0, 10).getFirst());
+
+        assertThat(next()).isInstanceOf(TierStep.Publish.class);
+        assertThat(next()).isEqualTo(new TierStep.Load());
+    }
+
+    @Test
+    void aDeposedLeaderWritesNothing() {
+        leader.loaded(manifest(EPOCH + 1, 0, 10));
+        assertThat(next()).isInstanceOf(TierStep.Blocked.class);
+    }
+
+    @Test
+    void afterAnUncleanElectionOtherRecordsAreKeptButNotServed() {
+        log.epochStart = 15;
+        Manifest claimed = claim(0, 50);
+
+        assertThat(claimed.segments()).isEqualTo(segments(0, 10));
+        assertThat(claimed.abandoned()).isEqualTo(segments(10, 50));
+    }
+
+    @Test
+    void theStartOfAnotherHistoryDeletesNoNewRecords() {
+        log.epochStart = 15;
+        leader.loaded(manifest(EPOCH - 1, 30, 50));
+        assertThat(next()).isEqualTo(new TierStep.MoveStart(15));
+    }
+
+    @Test
+    void aGapStopsTheLeaderUnlessTieringWasSwitchedOff() {
+        log.localStart = 20;
+        leader.loaded(manifest(EPOCH - 1, 0, 10));
+        assertThat(next()).isInstanceOf(TierStep.Blocked.class);
+
+        leader.loaded(new Manifest(5, EPOCH - 1, 0, 20, List.of(), List.of()));
+        assertThat(next()).isEqualTo(new TierStep.MoveStart(20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 15, 20", "-1, 16, 10", "89, -1, 20", "90, -1, 10"})
+    void retentionMovesTheStartThenPublishesThenDeletes(long ms, long bytes, long start) {
+        claim(0, 30);
+        leader.swept();
+        log.policy = new TieredLog.Policy(true, true, ms, bytes);
+
+        assertThat(next()).isEqualTo(new TierStep.MoveStart(start));
+        log.start = start;
+        Manifest shorter = publish();
+        assertThat(shorter.segments()).isEqualTo(segments(start, 30));
+        assertThat(next()).isEqualTo(new TierStep.Sweep(shorter));
+    }
+
+    @Test
+    void withoutCopiesTheDiskExpiresByItself() {
+        log.policy = new TieredLog.Policy(true, false, 1, -1);
+        log.keepsLocal = false;
+        claim(0, 0);
+        assertThat(next()).isEqualTo(new TierStep.MoveStart(30));
+    }
+
+    @Test
+    void failingUploadsAndSweepsTakeTurns() {
+        var sweep = new TierStep.Sweep(claim(0, 10));
+        var upload = new TierStep.Upload(10, 6);
+        assertThat(List.of(next(), next(), next())).containsExactly(upload, sweep, upload);
+    }
+
+    @Test
+    void aFullManifestTakesNoMore() {
+        log.end = 10L * TierLeader.MAX_SEGMENTS + 10;
+        claim(0, log.end - 10);
+        leader.swept();
+        assertThat(next()).isInstanceOf(TierStep.Blocked.class);
+    }
+
+    @Test
+    void aFollowerTrustsOnlyItsOwnLeadersManifest() {
+        var follower = new TierFollower(EPOCH);
+        log.keepsLocal = false;
+        follower.loaded(manifest(EPOCH - 1, 0, 20));
+        assertThat(follower.next(log, 0)).isEqualTo(new TierStep.Rest());
+
+        follower.loaded(manifest(EPOCH, 0, 20));
+        assertThat(follower.next(log, 0)).isEqualTo(new TierStep.DropLocal(20));
+    }
+}
