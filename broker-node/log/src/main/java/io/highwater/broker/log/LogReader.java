@@ -4,10 +4,7 @@ import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.BatchVisitor;
 import io.highwater.broker.log.segment.Segment;
 import io.highwater.broker.log.segment.Segments;
-import io.highwater.broker.protocol.record.MalformedRecordException;
 import io.highwater.broker.protocol.record.RecordBatch;
-import io.highwater.broker.protocol.record.RecordCursor;
-import io.highwater.broker.protocol.record.TimestampType;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Records;
 import java.util.ArrayList;
@@ -185,7 +182,7 @@ final class LogReader {
             }
             try {
                 var batch = new RecordBatch(bytes.get(), 0);
-                var found = searchBatch(batch, timestamp, fromOffset);
+                var found = OffsetAndTimestamp.firstIn(batch, timestamp, fromOffset);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -195,29 +192,5 @@ final class LogReader {
                 bytes.get().release();
             }
         }
-    }
-
-    /// Compressed records are stored as the producer sent them. If they turn out to be garbage, no consumer can read
-    /// them either, and the search goes on behind them.
-    static Optional<OffsetAndTimestamp> searchBatch(RecordBatch batch, long timestamp, long fromOffset) {
-        try {
-            return firstRecord(batch, timestamp, fromOffset);
-        } catch (MalformedRecordException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<OffsetAndTimestamp> firstRecord(RecordBatch batch, long timestamp, long fromOffset) {
-        var hasOneTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
-        try (var record = RecordCursor.of(batch)) {
-            while (record.advance()) {
-                var offset = batch.baseOffset() + record.offsetDelta();
-                var time = hasOneTime ? batch.maxTimestamp() : batch.baseTimestamp() + record.timestampDelta();
-                if (time >= timestamp && offset >= fromOffset) {
-                    return Optional.of(new OffsetAndTimestamp(offset, time, batch.partitionLeaderEpoch()));
-                }
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -71,11 +71,20 @@ public final class LogTiering {
     /// Bytes on the disk from the batch at `offset` on.
     public long bytesFrom(long offset) {
         return segments.find(offset)
-                .map(found -> IntStream.range(found.slot(), segments.count())
-                                .mapToLong(slot -> segments.get(slot).size())
-                                .sum()
-                        - found.batch().position())
+                .map(found ->
+                        bytes(found.slot(), segments.count()) - found.batch().position())
                 .orElse(0L);
+    }
+
+    /// Bytes of the closed segments that reach beyond `offset`. It reads no file.
+    public long closedBytesFrom(long offset) {
+        return bytes(segments.floor(offset), segments.count() - 1);
+    }
+
+    private long bytes(int fromSlot, int endSlot) {
+        return IntStream.range(fromSlot, endSlot)
+                .mapToLong(slot -> segments.get(slot).size())
+                .sum();
     }
 
     /// The beginning of the first segment that local retention keeps, or that is active or reaches beyond `limit`.

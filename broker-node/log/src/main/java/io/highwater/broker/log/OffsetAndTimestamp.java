@@ -1,6 +1,38 @@
 package io.highwater.broker.log;
 
+import io.highwater.broker.protocol.record.MalformedRecordException;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.protocol.record.RecordCursor;
+import io.highwater.broker.protocol.record.TimestampType;
+import java.util.Optional;
+
 /// A record found by its timestamp.
 ///
 /// @param leaderEpoch epoch of its batch, -1 for none
-public record OffsetAndTimestamp(long offset, long timestamp, int leaderEpoch) {}
+public record OffsetAndTimestamp(long offset, long timestamp, int leaderEpoch) {
+    /// The first record of a whole batch, from `fromOffset` on, whose timestamp is `timestamp` or later.
+    ///
+    /// Compressed records are stored as the producer sent them. If they turn out to be garbage, no consumer can
+    /// read them either, and nothing is found.
+    public static Optional<OffsetAndTimestamp> firstIn(RecordBatch batch, long timestamp, long fromOffset) {
+        try {
+            return firstRecord(batch, timestamp, fromOffset);
+        } catch (MalformedRecordException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<OffsetAndTimestamp> firstRecord(RecordBatch batch, long timestamp, long fromOffset) {
+        var hasOneTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        try (var record = RecordCursor.of(batch)) {
+            while (record.advance()) {
+                var offset = batch.baseOffset() + record.offsetDelta();
+                var time = hasOneTime ? batch.maxTimestamp() : batch.baseTimestamp() + record.timestampDelta();
+                if (time >= timestamp && offset >= fromOffset) {
+                    return Optional.of(new OffsetAndTimestamp(offset, time, batch.partitionLeaderEpoch()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -20,11 +20,14 @@ public record TieringConfig(
         boolean copies = !Settings.REMOTE_COPY_DISABLE.in(settings);
         long ms = Settings.LOCAL_RETENTION_MS.in(settings);
         long bytes = Settings.LOCAL_RETENTION_BYTES.in(settings);
+        boolean deletes = Settings.CLEANUP_POLICY.in(settings).contains("delete");
+        long totalMs = deletes ? Settings.RETENTION_MS.in(settings) : LogConfig.UNLIMITED;
+        long totalBytes = deletes ? Settings.RETENTION_BYTES.in(settings) : LogConfig.UNLIMITED;
         return new TieringConfig(
                 Settings.REMOTE_STORAGE.in(settings),
                 copies,
                 Settings.REMOTE_DELETE_ON_DISABLE.in(settings),
-                ms == AS_TOTAL || !copies ? Settings.RETENTION_MS.in(settings) : ms,
-                bytes == AS_TOTAL || !copies ? Settings.RETENTION_BYTES.in(settings) : bytes);
+                ms == AS_TOTAL || !copies ? totalMs : ms,
+                bytes == AS_TOTAL || !copies ? totalBytes : bytes);
     }
 }

@@ -24,7 +24,9 @@ import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.shard.BackgroundThreads;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.wiring.NodeSecurity;
+import io.highwater.broker.server.wiring.StoreSettings;
 import io.highwater.broker.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,7 +171,9 @@ public final class Broker implements AutoCloseable {
                 config.get(Settings.RECOVERY_THREADS) * config.logDirs().size())));
         var peers = keep(new PeerConnections(
                 loops, "node-" + config.get(Settings.NODE_ID), maxAnswerBytes(config), security::credentialsFor));
-        var world = new BrokerNode.World(loops.shards(), background, disk, peers, new SecureRandom());
+        Optional<ObjectStore> store =
+                new StoreSettings(config, System.getenv()).open().map(this::keep);
+        var world = new BrokerNode.World(loops.shards(), background, disk, peers, new SecureRandom(), store);
         BrokerNode node = keep(BrokerNode.open(config, world, registry, security));
         clusterId = node.storage().directories().clusterId();
         var listeners = keep(new Listeners(

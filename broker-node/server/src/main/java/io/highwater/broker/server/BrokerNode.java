@@ -18,6 +18,7 @@ import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.gauges.QuorumGauges;
 import io.highwater.broker.server.gauges.ShareGauges;
+import io.highwater.broker.server.gauges.TierGauges;
 import io.highwater.broker.server.gauges.TransactionGauges;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
@@ -62,12 +63,14 @@ import io.highwater.broker.server.runtime.shard.Shards;
 import io.highwater.broker.server.runtime.share.ShareGroups;
 import io.highwater.broker.server.runtime.storage.ReportingDisk;
 import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.tier.TieredStorage;
 import io.highwater.broker.server.runtime.transaction.Enlistments;
 import io.highwater.broker.server.runtime.transaction.Markers;
 import io.highwater.broker.server.runtime.transaction.Transactions;
 import io.highwater.broker.server.runtime.upkeep.Upkeep;
 import io.highwater.broker.server.security.Authorizer;
 import io.highwater.broker.server.security.sasl.TokenSecret;
+import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.wiring.Apis;
 import io.highwater.broker.server.wiring.ClusterBootstrap;
 import io.highwater.broker.server.wiring.NodeSecurity;
@@ -120,7 +123,19 @@ public final class BrokerNode implements AutoCloseable {
     ///
     /// @param shards     the threads, with the time
     /// @param background where it may block
-    public record World(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {}
+    /// @param store      for tiered storage
+    public record World(
+            Shards shards,
+            Background background,
+            Disk disk,
+            Peers peers,
+            SecureRandom random,
+            Optional<ObjectStore> store) {
+        /// Without an object store.
+        public World(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {
+            this(shards, background, disk, peers, random, Optional.empty());
+        }
+    }
 
     private BrokerNode(
             BrokerConfig config, World world, MetricRegistry registry, Storage storage, NodeSecurity security) {
@@ -281,6 +296,7 @@ public final class BrokerNode implements AutoCloseable {
         serve(host, duties, controller, creation, producerIds, transactions, local.moves());
         new QuorumGauges(host, node.metadata()).register(registry);
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
+        Optional<TieredStorage> tiers = world.store().map(this::tieredStorage);
         join(host, local, registration, member, open);
         storage.directories().markRunning(member.brokerEpoch());
         // Only a broker has waited for the metadata.
@@ -298,6 +314,7 @@ public final class BrokerNode implements AutoCloseable {
                                 decisions::assignReplicas)::tell);
         started.remove(metadataLog);
         maintain(host, member);
+        tiers.ifPresent(TieredStorage::start);
         gate.open();
         security.warnOfUsersThatAreNotThere();
         if (needsNobody(host)) {
@@ -329,6 +346,16 @@ public final class BrokerNode implements AutoCloseable {
                 node.limits());
         node.groups().serve(ShareGroups.of(setup, live, settings.shareStateTopic()));
         registry.families(new ShareGauges(node)::read);
+    }
+
+    private TieredStorage tieredStorage(ObjectStore store) {
+        var setup = new TieredStorage.Setup(
+                node.shards().first(), world.background(), world.disk(), storage.directories(), node.metadata(), live);
+        var tiers = new TieredStorage(setup, store, registry);
+        started.push(tiers);
+        node.partitions().tierWith(tiers::open);
+        registry.families(new TierGauges(node)::read);
+        return tiers;
     }
 
     private LocalPartitions local(Transactions transactions, ReplicationSetup replication) {

@@ -109,6 +109,7 @@ class ArchitectureTest {
                 "cluster",
                 "quorum",
                 "replication",
+                "tier",
                 "coordinator",
                 "share",
                 "group",
@@ -229,6 +230,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(NET, API, RUNTIME, CONFIG, LOG, PROTOCOL);
+
+    @ArchTest
+    static final ArchRule OBJECT_STORES_KNOW_ONLY_KEYS_AND_BYTES = noClasses()
+            .that()
+            .resideInAPackage("io.highwater.broker.server.store..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(NET, API, RUNTIME, CONFIG, CORE, LOG, PROTOCOL);
 
     @ArchTest
     static final ArchRule METRICS_KNOW_NOBODY = noClasses()

@@ -58,6 +58,7 @@ public final class Settings
             METRICS,
             SUBSCRIPTIONS,
             REMOTE_TOPICS,
+            TIERS,
             REMOTE,
             AUTHORIZATION,
             AUTHENTICATION,

@@ -39,6 +39,7 @@ class KafkaOracleTest {
             entry("transaction.state.log.replication.factor", ALONE),
             entry("share.coordinator.state.topic.replication.factor", ALONE),
             entry("group.initial.rebalance.delay.ms", ALONE),
+            entry("follower.fetch.last.tiered.offset.enable", "a new replica copies only the tail"),
             entry("group.max.size", "clients cannot make a group grow for ever"),
             entry("log.dir", "the folder is beside the program, where data outlives a restart of the machine"),
             entry("listener.security.protocol.map", "its entries are read as a list, and a protocol names itself"),

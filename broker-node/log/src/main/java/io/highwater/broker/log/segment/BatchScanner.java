@@ -81,12 +81,19 @@ public final class BatchScanner implements AutoCloseable {
     /// Goes to the next batch. Returns false at the end of the range.
     ///
     /// @throws CorruptBatchException when no batch can begin there
-    boolean advanceOrFail() {
+    public boolean advanceOrFail() {
         var step = advance();
         if (step == Step.DAMAGED) {
             throw new CorruptBatchException(file.path(), position, fault);
         }
         return step == Step.BATCH;
+    }
+
+    /// @throws CorruptBatchException unless the current batch has the right checksum and lies between two offsets
+    public void requireValid(long fromOffset, long endOffset) {
+        if (!isValidCrc() || batch().baseOffset() < fromOffset || batch().nextOffset() > endOffset) {
+            throw new CorruptBatchException(file.path(), position, "its checksum or its offset is wrong");
+        }
     }
 
     private Step judgeHeader() {

@@ -1,7 +1,9 @@
 package io.highwater.broker.log.segment;
 
+import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.protocol.wire.Records;
 import io.netty.buffer.ByteBuf;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 
 /// Record batches in a segment file, for zero-copy: which file, from where, how many bytes.
@@ -18,6 +20,14 @@ public final class FileRecords implements Records {
         this.position = position;
         this.size = size;
         file.retain();
+    }
+
+    /// The first `size` bytes of a file that is no segment. It closes when the last share is given back.
+    public static FileRecords owning(LogFile file, int size) {
+        var counted = new SegmentFile(file);
+        var records = new FileRecords(counted, 0, size);
+        counted.release();
+        return records;
     }
 
     @Override
@@ -42,6 +52,11 @@ public final class FileRecords implements Records {
     /// @return how many; fewer than the size only when the log was truncated meanwhile
     public int readInto(ByteBuf target) {
         return file.file().read(target, position, size);
+    }
+
+    /// The bytes as a stream, which is valid while the caller has its share.
+    public InputStream stream() {
+        return new FileStream(file.file(), position, position + size);
     }
 
     /// A walk through the headers, which the caller closes. It takes a last batch that is cut off for damage.

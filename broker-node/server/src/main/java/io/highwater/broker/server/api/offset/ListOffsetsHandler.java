@@ -4,8 +4,6 @@ import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
 import io.highwater.broker.log.OffsetAndTimestamp;
-import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -19,13 +17,15 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.api.PartitionQuestions;
 import io.highwater.broker.server.runtime.Node;
+import io.highwater.broker.server.runtime.partition.Lookup;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.PartitionReader;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongToIntFunction;
 
-/// Where a partition begins, where it ends, and where a time lies in it. Nothing is tiered here: the earliest local
-/// offset is the earliest, and there is neither a latest tiered one nor one that waits for its upload.
+/// Where a partition begins, where it ends, and where a time lies in it.
 public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, ListOffsetsResponse> {
     private static final Api<ListOffsetsRequest, ListOffsetsResponse> API =
             Api.of(ApiKey.LIST_OFFSETS, 1, 11, ListOffsetsRequest::read);
@@ -83,11 +83,11 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
         });
         var repeated = questions.repeated();
         return questions
-                .answers(
+                .laterAnswers(
                         call,
                         node,
                         (id, asked) -> repeated.contains(id)
-                                ? answer(asked).errorCode(call.code(ErrorCode.INVALID_REQUEST))
+                                ? refusal(call, asked, ErrorCode.INVALID_REQUEST)
                                 : find(call, id, asked, request.isolationLevel() == READ_COMMITTED),
                         (name, answers) ->
                                 new ListOffsetsTopicResponse().name(name).partitions(answers))
@@ -101,62 +101,84 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
                 .timestamp(UNKNOWN);
     }
 
-    private ListOffsetsPartitionResponse find(
+    private static CompletionStage<ListOffsetsPartitionResponse> refusal(
+            Call call, ListOffsetsPartition asked, ErrorCode error) {
+        return CompletableFuture.completedFuture(answer(asked).errorCode(call.code(error)));
+    }
+
+    private CompletionStage<ListOffsetsPartitionResponse> find(
             Call call, TopicPartition id, ListOffsetsPartition asked, boolean committedOnly) {
         Optional<Place> place = Place.of(asked.timestamp(), call.version());
-        ListOffsetsPartitionResponse answer = answer(asked);
         if (!call.may(DESCRIBE, TOPIC, id.topic())) {
-            return answer.errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+            return refusal(call, asked, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         }
         if (asked.timestamp() < 0 && place.isEmpty()) {
-            return answer.errorCode(call.code(ErrorCode.UNSUPPORTED_VERSION));
+            return refusal(call, asked, ErrorCode.UNSUPPORTED_VERSION);
         }
         Partition partition = node.partitions().find(id);
         if (partition == null) {
-            return answer.errorCode(call.code(node.metadata().missing(id)));
+            return refusal(call, asked, node.metadata().missing(id));
         }
-        ErrorCode error = partition.reader().checkLeader(asked.currentLeaderEpoch());
+        PartitionReader reader = partition.reader();
+        ErrorCode error = reader.checkLeader(asked.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return answer.errorCode(call.code(error));
+            return refusal(call, asked, error);
         }
-        try {
-            long end = partition.reader().end(committedOnly);
-            place.ifPresentOrElse(
-                    known -> find(partition.reader(), partition.logStartOffset(), known, end, answer),
-                    () -> found(partition.reader().offsetForTimestamp(asked.timestamp()), end, answer));
-            if (dependsOnEnd(place, answer) && partition.reader().mayEndLater()) {
-                return answer(asked).errorCode(call.code(notAvailable(call.version())));
-            }
-        } catch (DirectoryFaultException | CorruptBatchException e) {
-            return answer.errorCode(call.code(partition.reader().unreadable(e)));
-        }
-        return call.version() >= FIRST_WITH_EPOCH ? answer : answer.leaderEpoch(NO_EPOCH);
+        long end = reader.end(committedOnly);
+        boolean mayEndLater = reader.mayEndLater();
+        return place.map(known -> find(partition, known, end))
+                .orElseGet(() -> visible(reader.lookUp(asked.timestamp()), end))
+                .thenApply(lookup -> mayEndLater && dependsOnEnd(place, lookup)
+                        ? Lookup.failed(notAvailable(call.version()))
+                        : lookup)
+                .thenApply(lookup -> describe(call, asked, lookup));
+    }
+
+    private static CompletionStage<Lookup> find(Partition partition, Place place, long end) {
+        PartitionReader reader = partition.reader();
+        long start = partition.logStartOffset();
+        long tieredEnd = partition.tiering().isEnabled()
+                ? partition.tiering().remote().endOffset().orElse(UNKNOWN)
+                : UNKNOWN;
+        return switch (place) {
+            case LATEST -> at(end, _ -> reader.latestEpoch());
+            case EARLIEST -> at(start, _ -> reader.earliestEpoch());
+            case EARLIEST_LOCAL -> at(partition.log().localStartOffset(), reader::epochOf);
+            case LATEST_TIERED -> at(tieredEnd > start ? tieredEnd - 1 : UNKNOWN, reader::epochOf);
+            case EARLIEST_PENDING_UPLOAD -> at(tieredEnd, reader::epochOf);
+            case MAX_TIMESTAMP -> visible(reader.lookUpMaxTimestamp(), end);
+        };
+    }
+
+    private static CompletionStage<Lookup> at(long offset, LongToIntFunction epoch) {
+        return CompletableFuture.completedFuture(Lookup.of(
+                offset == UNKNOWN
+                        ? Optional.empty()
+                        : Optional.of(new OffsetAndTimestamp(offset, UNKNOWN, epoch.applyAsInt(offset)))));
+    }
+
+    /// What consumers cannot read yet is not there for them.
+    private static CompletionStage<Lookup> visible(CompletionStage<Lookup> search, long end) {
+        return search.thenApply(lookup ->
+                new Lookup(lookup.error(), lookup.found().filter(record -> record.offset() < end)));
     }
 
     /// An end must never move back for a consumer, and what was not found may lie behind today's end.
-    private static boolean dependsOnEnd(Optional<Place> place, ListOffsetsPartitionResponse answer) {
-        return place.equals(Optional.of(Place.LATEST)) || answer.offset() == UNKNOWN;
+    private static boolean dependsOnEnd(Optional<Place> place, Lookup lookup) {
+        return place.equals(Optional.of(Place.LATEST))
+                || (lookup.error() == ErrorCode.NONE && lookup.found().isEmpty());
     }
 
     private static ErrorCode notAvailable(short version) {
         return version >= FIRST_WITH_NOT_AVAILABLE ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
     }
 
-    private static void find(
-            PartitionReader reader, long start, Place place, long end, ListOffsetsPartitionResponse answer) {
-        switch (place) {
-            case LATEST -> answer.offset(end).leaderEpoch(reader.latestEpoch());
-            case EARLIEST, EARLIEST_LOCAL -> answer.offset(start).leaderEpoch(reader.earliestEpoch());
-            case MAX_TIMESTAMP -> found(reader.offsetOfMaxTimestamp(), end, answer);
-            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> answer.leaderEpoch(NO_EPOCH);
-        }
-    }
-
-    /// What consumers cannot read yet is not there for them.
-    private static void found(Optional<OffsetAndTimestamp> found, long end, ListOffsetsPartitionResponse answer) {
-        found.filter(record -> record.offset() < end)
+    private static ListOffsetsPartitionResponse describe(Call call, ListOffsetsPartition asked, Lookup lookup) {
+        ListOffsetsPartitionResponse answer = answer(asked).errorCode(call.code(lookup.error()));
+        lookup.found()
                 .ifPresent(record -> answer.offset(record.offset())
                         .timestamp(record.timestamp())
-                        .leaderEpoch(record.leaderEpoch()));
+                        .leaderEpoch(call.version() >= FIRST_WITH_EPOCH ? record.leaderEpoch() : NO_EPOCH));
+        return answer;
     }
 }

@@ -4,7 +4,9 @@ import io.highwater.broker.log.AppendOrigin;
 import io.highwater.broker.log.AppendResult;
 import io.highwater.broker.log.FetchResult;
 import io.highwater.broker.log.FlushTask;
+import io.highwater.broker.log.LogTiering;
 import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -81,7 +83,9 @@ final class DirectoryMove implements FutureReplica {
     @Override
     public long lag() {
         return partition.nextOffset()
-                - (copy == null ? partition.logStartOffset() : copy.log().nextOffset());
+                - (copy == null
+                        ? partition.log().localStartOffset()
+                        : copy.log().nextOffset());
     }
 
     @Override
@@ -156,6 +160,10 @@ final class DirectoryMove implements FutureReplica {
     private void copyMore(Copies.Copy to) {
         PartitionLog log = to.log();
         beginWhereItBegins(log);
+        if (partition.tiering().isCold(log.nextOffset())) {
+            skipTiered(to);
+            return;
+        }
         if (log.nextOffset() < partition.highWatermark()) {
             isOnDisk = false;
             // Only what no change of leaders takes back.
@@ -170,6 +178,26 @@ final class DirectoryMove implements FutureReplica {
         } else {
             force(to);
         }
+    }
+
+    private void skipTiered(Copies.Copy to) {
+        Prehistory prehistory =
+                partition.log().tiering().prehistory(partition.log().localStartOffset());
+        long start = partition.logStartOffset();
+        LogTiering tiering = to.log().tiering();
+        isOnDisk = false;
+        work(
+                () -> {
+                    tiering.save(prehistory);
+                    return prehistory;
+                },
+                saved -> {
+                    partition
+                            .upkeep()
+                            .deleteLater(tiering.beginAt(
+                                    saved, start, partition.shard().nowMs()));
+                    next(to);
+                });
     }
 
     private void copied(Copies.Copy to, ByteBuf bytes) {
@@ -269,6 +297,7 @@ final class DirectoryMove implements FutureReplica {
     // --- bytes
 
     private void beginWhereItBegins(PartitionLog log) {
+        log.reconfigure(partition.log().config());
         long start = partition.logStartOffset();
         if (log.nextOffset() < start) {
             partition

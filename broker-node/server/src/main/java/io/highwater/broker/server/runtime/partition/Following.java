@@ -102,8 +102,23 @@ public final class Following implements Role {
             case FollowerStep.Truncate truncation -> truncate(truncation);
             case FollowerStep.StartOver(long offset) -> startOver(offset);
             case FollowerStep.Ignore _ -> ErrorCode.NONE;
-            case FollowerStep.Wait(ErrorCode error) -> error;
+            case FollowerStep.Wait(ErrorCode error) -> refused(error);
         };
+    }
+
+    private ErrorCode refused(ErrorCode error) {
+        if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
+                && partition.tiering().isEnabled()) {
+            partition.tiering().remote().skip();
+        }
+        return error;
+    }
+
+    /// The object store has the records before `offset`, so they are committed.
+    void committed(long offset) {
+        if (follower.appended(offset, log.nextOffset())) {
+            partition.highWatermarkMoved();
+        }
     }
 
     private ErrorCode append(LeaderAnswer.Records answer, ByteBuf records) {
@@ -173,6 +188,7 @@ public final class Following implements Role {
                 .upkeep()
                 .deleteLater(
                         log.truncateTo(truncation.offset(), partition.shard().nowMs()));
+        follower.truncated(log.nextOffset());
         partition.cut();
         return ErrorCode.NONE;
     }

@@ -55,7 +55,7 @@ final class GroupCommit implements FlushGroup.Member {
         }
     }
 
-    private void plan() {
+    void plan() {
         if (isPlanned || flushing) {
             return;
         }

@@ -52,6 +52,7 @@ public final class Partition {
     private final GroupCommit commit;
     private final PartitionCompaction compaction;
     private final PartitionUpkeep upkeep;
+    private final PartitionTiering tiering;
     private final PartitionReader reader;
     private final Stall stall = new Stall();
     private final Set<FetchWaiter> parked = new LinkedHashSet<>();
@@ -86,6 +87,7 @@ public final class Partition {
         this.commit = new GroupCommit(this, flushes);
         this.compaction = new PartitionCompaction(this, background);
         this.upkeep = new PartitionUpkeep(this, background);
+        this.tiering = new PartitionTiering(this, background);
         this.reader = new PartitionReader(this, epochs);
         this.role = new Leaderless(-1, Math.clamp(highWatermark, log.localStartOffset(), log.nextOffset()));
     }
@@ -173,6 +175,11 @@ public final class Partition {
         return upkeep;
     }
 
+    /// Its history in the object store.
+    public PartitionTiering tiering() {
+        return tiering;
+    }
+
     /// What compaction does here.
     public PartitionCompaction compaction() {
         return compaction;
@@ -203,8 +210,8 @@ public final class Partition {
         onDamage = listener;
     }
 
-    /// Hears when records at the end of the log were dropped. What is written down about the log must not say for long
-    /// that it was flushed beyond: other records will be there soon.
+    /// Hears when its checkpoints are due: the start of a tiered log has moved, or records at the end were dropped.
+    /// They must not say for long that the log was flushed beyond its end: other records will be there soon.
     public void onCut(Runnable listener) {
         onCut = listener;
     }
@@ -218,7 +225,14 @@ public final class Partition {
     }
 
     public void reconfigure(LogConfig config, int minInsyncReplicas) {
+        boolean wasTiered = tiering.isEnabled();
         log.reconfigure(config);
+        tiering.changed();
+        if (wasTiered != tiering.isEnabled()) {
+            // Recovery takes the start of a tiered log from the checkpoint alone.
+            cut();
+            startMoved();
+        }
         if (role instanceof Leading leading) {
             leading.reconfigure(minInsyncReplicas);
         }
@@ -290,6 +304,7 @@ public final class Partition {
         wakeParked();
         watches.forEach(ReplicaWatch::urgent);
         watches.clear();
+        tiering.changed();
         commit.catchUp();
     }
 
@@ -352,6 +367,9 @@ public final class Partition {
         }
         upkeep.countProducers();
         commit.appended(bytes, rolled);
+        if (rolled) {
+            tiering.changed();
+        }
         if (!watches.isEmpty()) {
             watches.forEach(isAwaitedFrom(log.nextOffset() - 1) ? watch -> watch.appended(bytes) : ReplicaWatch::news);
         }
@@ -374,6 +392,7 @@ public final class Partition {
     }
 
     void startMoved() {
+        tiering.changed();
         wakeParked();
         // Or the records would be back when a follower leads.
         wakeFollowers();
@@ -390,7 +409,8 @@ public final class Partition {
         parked.remove(waiter);
     }
 
-    void wakeParked() {
+    /// There may be more to read, or less.
+    public void wakeParked() {
         if (!parked.isEmpty()) {
             List<FetchWaiter> woken = List.copyOf(parked);
             parked.clear();
@@ -460,6 +480,11 @@ public final class Partition {
         commit.catchUp();
     }
 
+    /// Plans a flush of at least the closed segments.
+    void flushClosed() {
+        commit.plan();
+    }
+
     /// More of the log is durable.
     void durable() {
         switch (role) {
@@ -514,7 +539,7 @@ public final class Partition {
 
     /// Something that worked on the files has ended.
     public void workEnded() {
-        if (closing && future == null && !commit.isUnderWay() && !compaction.isUnderWay()) {
+        if (closing && future == null && !commit.isUnderWay() && !compaction.isUnderWay() && !tiering.isUnderWay()) {
             closed.complete(null);
         }
     }
@@ -522,6 +547,7 @@ public final class Partition {
     private void endRole(AppendOutcome answer) {
         stall.end();
         end(role, answer);
+        tiering.changed();
         wakeParked();
         watches.forEach(ReplicaWatch::urgent);
     }

@@ -6,6 +6,7 @@ import io.highwater.broker.log.FetchResult;
 import io.highwater.broker.log.OffsetAndTimestamp;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.epoch.EpochEnd;
+import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -13,6 +14,10 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,21 +98,43 @@ public final class PartitionReader {
 
     private ReadOutcome read(long offset, int maxBytes, long upper, boolean withAborted) {
         try {
+            if (partition.tiering().isCold(offset)) {
+                return readCold(offset, maxBytes, upper, withAborted);
+            }
             return switch (log.read(offset, maxBytes, true, maxBytes == NO_RECORDS ? offset : upper)) {
                 case FetchResult.OffsetOutOfRange range -> ReadOutcome.outOfRange(range.logStartOffset());
                 case FetchResult.FetchData(var records) ->
-                    new ReadOutcome(
-                            ErrorCode.NONE,
-                            partition.highWatermark(),
-                            stableOffset(),
-                            log.logStartOffset(),
+                    found(
                             withAborted ? log.abortedTransactionsIn(offset, records.sizeInBytes(), upper) : List.of(),
-                            records instanceof FileRecords slice ? Optional.of(slice) : Optional.empty(),
-                            Optional.empty());
+                            records instanceof FileRecords slice ? Optional.of(slice) : Optional.empty());
             };
         } catch (DirectoryFaultException | CorruptBatchException e) {
             return ReadOutcome.failed(unreadable(e));
         }
+    }
+
+    private ReadOutcome readCold(long offset, int maxBytes, long upper, boolean withAborted) {
+        if (maxBytes == NO_RECORDS || offset >= upper) {
+            return found(List.of(), Optional.empty());
+        }
+        return switch (partition.tiering().remote().read(offset, maxBytes, upper)) {
+            case RemoteTier.Read.Found(var records, var aborted) ->
+                found(withAborted ? aborted : List.of(), Optional.of(records));
+            case RemoteTier.Read.Hole(long nextOffset) -> read(nextOffset, maxBytes, upper, withAborted);
+            case RemoteTier.Read.Pending _ -> found(List.of(), Optional.empty());
+            case RemoteTier.Read.Failed(ErrorCode error) -> ReadOutcome.failed(error);
+        };
+    }
+
+    private ReadOutcome found(List<AbortedTransaction> aborted, Optional<FileRecords> records) {
+        return new ReadOutcome(
+                ErrorCode.NONE,
+                partition.highWatermark(),
+                stableOffset(),
+                log.logStartOffset(),
+                aborted,
+                records,
+                Optional.empty());
     }
 
     /// Reads for this node itself, up to the end of the log.
@@ -140,6 +167,9 @@ public final class PartitionReader {
         if (fetch.offset() < log.logStartOffset() || fetch.offset() > log.nextOffset()) {
             return ReadOutcome.outOfRange(log.logStartOffset());
         }
+        if (takesFromStore(fetch)) {
+            return ReadOutcome.failed(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        }
         if (isNew) {
             ErrorCode refusal = acknowledge(fetch);
             if (refusal != ErrorCode.NONE) {
@@ -147,6 +177,14 @@ public final class PartitionReader {
             }
         }
         return read(fetch.offset(), maxBytes, log.nextOffset(), false);
+    }
+
+    private boolean takesFromStore(ReplicaFetch fetch) {
+        PartitionTiering tiering = partition.tiering();
+        return tiering.isCold(fetch.offset())
+                || (fetch.lastEpoch() < 0
+                        && tiering.isEnabled()
+                        && tiering.remote().spares(fetch.offset()));
     }
 
     private ErrorCode acknowledge(ReplicaFetch fetch) {
@@ -207,12 +245,39 @@ public final class PartitionReader {
                 .isPresent();
     }
 
-    /// The first record at or after a time, visible or not.
+    /// As [#offsetForTimestamp], over both tiers. Completes on this shard.
+    public CompletionStage<Lookup> lookUp(long timestamp) {
+        return lookUp(() -> offsetForTimestamp(timestamp), (remote, _) -> remote.offsetForTimestamp(timestamp));
+    }
+
+    /// As [#offsetOfMaxTimestamp], over both tiers. Completes on this shard.
+    public CompletionStage<Lookup> lookUpMaxTimestamp() {
+        return lookUp(
+                this::offsetOfMaxTimestamp,
+                (remote, local) -> remote.offsetOfMaxTimestamp(
+                        local.map(OffsetAndTimestamp::timestamp).orElse(0L)));
+    }
+
+    /// The disk comes first: its segments may be dropped while the store is asked.
+    private CompletionStage<Lookup> lookUp(
+            Supplier<Optional<OffsetAndTimestamp>> onDisk,
+            BiFunction<RemoteTier, Optional<OffsetAndTimestamp>, CompletionStage<Lookup>> inStore) {
+        try {
+            Optional<OffsetAndTimestamp> local = onDisk.get();
+            return partition.tiering().hasColdRecords()
+                    ? inStore.apply(partition.tiering().remote(), local).thenApply(remote -> remote.or(local))
+                    : CompletableFuture.completedFuture(Lookup.of(local));
+        } catch (DirectoryFaultException | CorruptBatchException e) {
+            return CompletableFuture.completedFuture(Lookup.failed(unreadable(e)));
+        }
+    }
+
+    /// The first record on the disk at or after a time, visible or not.
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestamp) {
         return log.offsetForTimestamp(timestamp);
     }
 
-    /// The first record with the largest timestamp, visible or not.
+    /// The first record on the disk with the largest timestamp, visible or not.
     public Optional<OffsetAndTimestamp> offsetOfMaxTimestamp() {
         return log.offsetOfMaxTimestamp();
     }
@@ -225,9 +290,12 @@ public final class PartitionReader {
 
     /// The epoch of the first record that readers may ask for; where there is none, as [#latestEpoch].
     public int earliestEpoch() {
-        return log.logStartOffset() == log.nextOffset()
-                ? latestEpoch()
-                : log.epochs().epochOf(log.logStartOffset());
+        return epochOf(log.logStartOffset());
+    }
+
+    /// The epoch of the record at `offset`; at the end of the log, as [#latestEpoch].
+    public int epochOf(long offset) {
+        return offset == log.nextOffset() ? latestEpoch() : log.epochs().epochOf(offset);
     }
 
     /// Where `epoch` ended. The epoch of this leader ends with its log, whether it has written anything yet or not,

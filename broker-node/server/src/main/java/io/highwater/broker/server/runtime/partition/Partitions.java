@@ -20,6 +20,7 @@ public final class Partitions {
     /// By the id of the shard; each map is touched on its shard only.
     private final List<Map<TopicPartition, Partition>> byShard;
     private final ProducerBudget producers;
+    private volatile Function<Partition, RemoteTier> tiers = MissingTier::new;
 
     /// @param maxProducers how many idempotent producers are remembered in all partitions together
     /// @param ofProducers  hears how many they are, and when some are forgotten early
@@ -29,6 +30,11 @@ public final class Partitions {
         this.byShard = shards.all().stream()
                 .<Map<TopicPartition, Partition>>map(_ -> new HashMap<>())
                 .toList();
+    }
+
+    /// Gives the partitions that are added from now on an object store.
+    public void tierWith(Function<Partition, RemoteTier> opener) {
+        tiers = opener;
     }
 
     /// The partition, null when it is not here. Only on the shard that owns it.
@@ -70,6 +76,7 @@ public final class Partitions {
     public void add(Partition partition) {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
         partition.upkeep().onProducers(producers::changed);
+        partition.tiering().openWith(tiers);
     }
 
     /// Only on the shard that owns the partition.

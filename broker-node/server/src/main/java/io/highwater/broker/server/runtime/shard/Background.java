@@ -28,7 +28,7 @@ public interface Background {
     /// Does the same to all, as many at a time as may wait for the disk, and returns when all is done. Blocking.
     <T> void inParallel(Collection<T> all, Consumer<T> work);
 
-    /// As [#run], for the writer of a journal: it waits for no other work.
+    /// As [#run], for the writer of a journal and calls of an object store: it waits for no other work.
     default void runAtOnce(Runnable work) {
         run(work);
     }

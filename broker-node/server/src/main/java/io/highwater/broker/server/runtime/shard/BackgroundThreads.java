@@ -29,13 +29,13 @@ public final class BackgroundThreads implements Background, AutoCloseable {
 
     private final ThreadPoolExecutor threads;
     private final ThreadPoolExecutor reading = pool(READS, "reading-");
-    private final ThreadPoolExecutor journals = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor atOnce = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            new Names("background-journal-"));
+            new Names("background-at-once-"));
     /// Long computations have threads of their own, so that no flush waits for them.
     private final ThreadPoolExecutor computing;
     /// Wakes the thread that slept last, so that a single busy log keeps to one thread.
@@ -120,12 +120,12 @@ public final class BackgroundThreads implements Background, AutoCloseable {
 
     @Override
     public void runAtOnce(Runnable work) {
-        journals.execute(work);
+        atOnce.execute(work);
     }
 
     @Override
     public void close() {
-        close(journals);
+        close(atOnce);
         close(computing);
         close(reading);
         close(threads);

@@ -10,9 +10,11 @@ import io.highwater.broker.protocol.message.CreateTopicsRequest;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.protocol.message.ProduceRequest;
 import io.highwater.broker.protocol.message.ProduceResponse;
+import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.settings.Settings;
@@ -167,13 +169,23 @@ final class DeadLetters {
         var batch = new DeadLetterBatch(
                 route.groupId, source.id(), letters, source.shard().nowMs());
         long logStart = source.logStartOffset();
-        Optional<FileRecords> originals = copies
-                ? source.reader()
-                        .readLocal(Math.max(logStart, letters.getFirst().offset()), DeadLetterBatch.FULL_BYTES)
-                : Optional.empty();
+        long first = Math.max(logStart, letters.getFirst().offset());
+        Optional<FileRecords> originals = copies ? originals(source, first) : Optional.empty();
         return originals
                 .map(slice -> node.background().submit(source.shard(), () -> batch.withCopies(slice, logStart)))
                 .orElseGet(() -> CompletableFuture.completedFuture(batch.withoutCopies()));
+    }
+
+    /// @throws IllegalStateException while they are on their way from the object store
+    private static Optional<FileRecords> originals(Partition source, long offset) {
+        if (!source.tiering().isCold(offset)) {
+            return source.reader().readLocal(offset, DeadLetterBatch.FULL_BYTES);
+        }
+        ReadOutcome read = source.reader().read(offset, DeadLetterBatch.FULL_BYTES, false, RecordBatch.NO_LEADER_EPOCH);
+        if (read.records().isEmpty() && read.error() != ErrorCode.CORRUPT_MESSAGE) {
+            throw new IllegalStateException("their records are not downloaded yet");
+        }
+        return read.records();
     }
 
     private CompletionStage<ErrorCode> produce(Shard home, TopicPartition target, ByteBuf batch) {

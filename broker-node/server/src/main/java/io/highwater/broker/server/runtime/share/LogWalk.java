@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /// One look at a log for a share fetch. It reads the headers of batches and offers their offsets to the share
 /// partition. The records stay in the file.
@@ -48,18 +50,27 @@ final class LogWalk {
         this.room = room;
     }
 
-    /// Where a group begins by this value of `share.auto.offset.reset`.
-    static long startOffset(Partition partition, String reset, boolean committedOnly) {
+    /// Finds where a group begins by this value of `share.auto.offset.reset`.
+    static void findStart(
+            Partition partition, String reset, boolean committedOnly, LongConsumer found, Consumer<ErrorCode> failed) {
         long end = partition.reader().end(committedOnly);
         if (!reset.startsWith(BY_DURATION)) {
-            return reset.equals("earliest") ? partition.logStartOffset() : end;
+            found.accept(reset.equals("earliest") ? partition.logStartOffset() : end);
+            return;
         }
         long agoMs = TimeUnit.MILLISECONDS.convert(Duration.parse(reset.substring(BY_DURATION.length())));
-        return partition
+        partition
                 .reader()
-                .offsetForTimestamp(Math.max(0, partition.shard().nowMs() - agoMs))
-                .map(found -> Math.min(found.offset(), end))
-                .orElse(end);
+                .lookUp(Math.max(0, partition.shard().nowMs() - agoMs))
+                .thenAccept(lookup -> {
+                    if (lookup.error() == ErrorCode.NONE) {
+                        found.accept(lookup.found()
+                                .map(record -> Math.min(record.offset(), end))
+                                .orElse(end));
+                    } else {
+                        failed.accept(lookup.error());
+                    }
+                });
     }
 
     Acquisition acquire(Acquisition.Wish wish) {
@@ -68,7 +79,7 @@ final class LogWalk {
         if (from >= partition.reader().end(committedOnly)) {
             return Acquisition.NOTHING;
         }
-        ReadOutcome read = partition.reader().read(from, wish.maxBytes(), false, RecordBatch.NO_LEADER_EPOCH);
+        ReadOutcome read = partition.reader().read(from, wish.maxBytes(), committedOnly, RecordBatch.NO_LEADER_EPOCH);
         try {
             if (read.error() != ErrorCode.NONE) {
                 return Acquisition.failed(read.error());
@@ -77,7 +88,7 @@ final class LogWalk {
                 return Acquisition.NOTHING;
             }
             FileRecords slice = read.records().orElseThrow();
-            walk(slice, from, wish.demand());
+            walk(slice, from, read.aborted(), wish.demand());
             return new Acquisition(
                     ErrorCode.NONE,
                     acquired.isEmpty() ? Optional.empty() : Optional.of(slice.between(firstPosition, endPosition)),
@@ -90,11 +101,11 @@ final class LogWalk {
         }
     }
 
-    private void walk(FileRecords slice, long from, Demand demand) {
+    private void walk(FileRecords slice, long from, List<AbortedTransaction> aborted, Demand demand) {
         long roomEnd = share.endOffset() + room;
         long end = Math.min(
                 Math.min(from + MAX_OFFSETS, roomEnd), partition.reader().end(committedOnly));
-        List<AbortedTransaction> aborted = committedOnly ? partition.log().abortedTransactions(from, end) : List.of();
+
         long nowMs = partition.shard().monotonicMs();
         long offset = from;
         try (BatchScanner scanner = slice.scan(READ_AHEAD_BYTES)) {

@@ -9,8 +9,6 @@ import io.highwater.broker.core.share.state.SharePartitionKey;
 import io.highwater.broker.core.share.state.ShareState;
 import io.highwater.broker.core.share.state.StateRequest;
 import io.highwater.broker.core.share.state.StateResult;
-import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.runtime.partition.FetchWaiter;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -123,16 +121,16 @@ final class ShareHost implements FetchWaiter {
     /// records in between.
     private void decideStart(ShareState read) {
         String reset = around.configs.get(key.groupId(), Settings.SHARE_OFFSET_RESET);
-        ShareState first;
-        try {
-            first = new ShareState(
-                    read.stateEpoch(),
-                    leaderEpoch,
-                    LogWalk.startOffset(partition, reset, readsCommitted()),
-                    0,
-                    List.of());
-        } catch (DirectoryFaultException | CorruptBatchException e) {
-            loadLater(partition.reader().unreadable(e));
+        LogWalk.findStart(
+                partition,
+                reset,
+                readsCommitted(),
+                offset -> startWith(new ShareState(read.stateEpoch(), leaderEpoch, offset, 0, List.of()), reset),
+                this::loadLater);
+    }
+
+    private void startWith(ShareState first, String reset) {
+        if (hasEnded) {
             return;
         }
         if (reset.equals("earliest")) {

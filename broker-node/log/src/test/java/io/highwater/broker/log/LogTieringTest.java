@@ -1,0 +1,99 @@
+package io.highwater.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.store.SimulatedCrash;
+import io.highwater.broker.protocol.record.ControlRecordType;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class LogTieringTest {
+    private static final long PRODUCER = 7;
+
+    private static LogFixture fixture() {
+        return new LogFixture().with("remote.storage.enable", true).with("local.retention.bytes", 0);
+    }
+
+    /// Five closed segments, each with one batch of the same producer in an epoch of its own.
+    private static PartitionLog filled(LogFixture fixture) {
+        var log = fixture.open();
+        for (var i = 0; i < 5; i++) {
+            log.append(Batches.idempotent(PRODUCER, 0, i, "v"), i, AppendOrigin.CLIENT, fixture.nowMs);
+            log.tiering().rollIfExpired(fixture.nowMs);
+        }
+        LogFixture.flush(log);
+        return log;
+    }
+
+    private static void beginAt(PartitionLog log, Prehistory prehistory) {
+        log.tiering().save(prehistory);
+        log.tiering().beginAt(prehistory, 0, 0).run();
+    }
+
+    private static void knowsItsHistory(LogFixture fixture, PartitionLog log) {
+        assertThat(log.logStartOffset()).isZero();
+        assertThat(log.endOffsetFor(1).endOffset()).isEqualTo(2);
+        assertThat(fixture.append(log, Batches.idempotent(PRODUCER, 0, 1, "v")).baseOffset())
+                .as("a repeated batch")
+                .isEqualTo(1);
+        assertThat(log.nextOffset()).isEqualTo(5);
+    }
+
+    @Test
+    void aCrashAtAnyStepOfDroppingKeepsStartEpochsAndProducers() {
+        for (var step = 1; step < 60; step++) {
+            var fixture = fixture();
+            var log = filled(fixture);
+            fixture.disk.crashAfter(step);
+            try {
+                beginAt(log, log.tiering().prehistory(4));
+            } catch (SimulatedCrash _) {
+                // What the test is about.
+            }
+            fixture.disk.crash(new Random(step));
+
+            var recovered = fixture.open();
+            assertThat(recovered.localStartOffset()).isIn(0L, 4L);
+            knowsItsHistory(fixture, recovered);
+        }
+    }
+
+    @Test
+    void aNewReplicaKnowsWhatItNeverHad() {
+        var fixture = fixture();
+        beginAt(fixture.open(), filled(fixture()).tiering().range(4).prehistory());
+        fixture.disk.killProcess();
+
+        knowsItsHistory(fixture, fixture.open());
+    }
+
+    @Test
+    void aCutAmongRemoteRecordsDoesNotRaiseTheStart() {
+        var log = filled(fixture());
+        beginAt(log, log.tiering().prehistory(4));
+        log.truncateTo(2, 0);
+
+        assertThat(log.logStartOffset()).isZero();
+        assertThat(log.nextOffset()).isZero();
+    }
+
+    @Test
+    void aRangeHasBoundedAbortsAndNamesThoseThatEndBehindIt() {
+        var fixture = fixture();
+        var log = fixture.open();
+        fixture.append(log, Batches.transactional(1, 0, "long"));
+        for (var i = 0; i <= 10_000; i++) {
+            fixture.append(log, Batches.transactional(PRODUCER, i, "v"));
+            log.append(Batches.marker(PRODUCER, ControlRecordType.ABORT), 0, AppendOrigin.INTERNAL, 0);
+        }
+        log.append(Batches.marker(1, ControlRecordType.ABORT), 0, AppendOrigin.INTERNAL, 0);
+        log.tiering().rollIfExpired(0);
+
+        var range = log.tiering().range(0);
+        assertThat(range.endOffset()).isEqualTo(20_001);
+        assertThat(range.aborted()).hasSize(10_001);
+        assertThat((long) range.records().sizeInBytes())
+                .isEqualTo(log.size() - log.tiering().bytesFrom(20_001));
+    }
+}

@@ -1,0 +1,22 @@
+package io.highwater.broker.server.runtime.partition;
+
+import io.highwater.broker.log.OffsetAndTimestamp;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.Optional;
+
+/// The result of a search by time.
+///
+/// @param found empty after an error, and when there is no such record
+public record Lookup(ErrorCode error, Optional<OffsetAndTimestamp> found) {
+    public static Lookup of(Optional<OffsetAndTimestamp> found) {
+        return new Lookup(ErrorCode.NONE, found);
+    }
+
+    public static Lookup failed(ErrorCode error) {
+        return new Lookup(error, Optional.empty());
+    }
+
+    Lookup or(Optional<OffsetAndTimestamp> later) {
+        return error == ErrorCode.NONE && found.isEmpty() ? of(later) : this;
+    }
+}

@@ -1,0 +1,119 @@
+package io.highwater.broker.server.runtime.partition;
+
+import io.highwater.broker.log.LogTiering;
+import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.server.runtime.shard.Background;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Joins a partition to its [RemoteTier], which exists only once the topic's settings call for it, and changes the
+/// local log on its behalf.
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class PartitionTiering {
+    private final Partition partition;
+    private final PartitionLog log;
+    private final Background background;
+    private Function<Partition, RemoteTier> opener = MissingTier::new;
+    private @Nullable RemoteTier remote;
+    private boolean isWriting;
+
+    PartitionTiering(Partition partition, Background background) {
+        this.partition = partition;
+        this.log = partition.log();
+        this.background = background;
+    }
+
+    void openWith(Function<Partition, RemoteTier> tiers) {
+        opener = tiers;
+    }
+
+    public boolean isEnabled() {
+        return log.config().tiering().enabled();
+    }
+
+    /// Whether some records are only in the store.
+    boolean hasColdRecords() {
+        return log.logStartOffset() < log.localStartOffset();
+    }
+
+    /// Whether the record at `offset` is only in the store.
+    public boolean isCold(long offset) {
+        return offset < log.localStartOffset() && offset >= log.logStartOffset();
+    }
+
+    public RemoteTier remote() {
+        if (remote == null) {
+            remote = opener.apply(partition);
+        }
+        return remote;
+    }
+
+    /// See [RemoteTier#changed].
+    void changed() {
+        if (remote != null || isEnabled() || log.config().tiering().deletesOnDisable()) {
+            remote().changed();
+        }
+    }
+
+    /// Drops the segments before the start, closes the active one if it has expired, and flushes the closed ones.
+    ///
+    /// @throws DirectoryFaultException when the disk fails
+    public void prepareSegments() {
+        long nowMs = partition.shard().nowMs();
+        partition.upkeep().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
+        try {
+            log.tiering().rollIfExpired(nowMs);
+        } catch (DiskFullException _) {
+            // Uploading the other segments makes room.
+        }
+        if (log.recoveryPoint() < log.tiering().closedEnd()) {
+            partition.flushClosed();
+        }
+    }
+
+    /// Takes the records before `offset` from readers, here and on the followers.
+    public void moveStart(long offset) {
+        log.deleteRecords(offset);
+        partition.startMoved();
+        partition.cut();
+    }
+
+    /// Lets the local log begin at the offset of the prehistory, unless role or settings change meanwhile.
+    ///
+    /// @param startOffset from where the store has all records before it
+    public CompletionStage<Void> beginAt(Prehistory prehistory, long startOffset) {
+        int leaderEpoch = partition.leaderEpoch();
+        LogTiering tiering = log.tiering();
+        isWriting = true;
+        return background
+                .submit(partition.shard(), () -> {
+                    tiering.save(prehistory);
+                    return prehistory;
+                })
+                .thenAccept(saved -> {
+                    if (partition.isInUse() && partition.leaderEpoch() == leaderEpoch && isEnabled()) {
+                        partition
+                                .upkeep()
+                                .deleteLater(tiering.beginAt(
+                                        saved, startOffset, partition.shard().nowMs()));
+                        partition.upkeep().countProducers();
+                        partition.following().ifPresent(following -> following.committed(saved.offset()));
+                    } else {
+                        tiering.discard(saved);
+                    }
+                })
+                .whenComplete((_, _) -> {
+                    isWriting = false;
+                    partition.workEnded();
+                });
+    }
+
+    /// Whether a file of the log is being written.
+    boolean isUnderWay() {
+        return isWriting;
+    }
+}

@@ -1,0 +1,277 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.core.tier.Manifest;
+import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.TierFollower;
+import io.highwater.broker.core.tier.TierLeader;
+import io.highwater.broker.core.tier.TierRole;
+import io.highwater.broker.core.tier.TierStep;
+import io.highwater.broker.log.SegmentRange;
+import io.highwater.broker.log.segment.CorruptBatchException;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.shard.Alarm;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.store.ObjectStore;
+import io.highwater.broker.server.store.StoreException;
+import io.highwater.broker.settings.Settings;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out the steps of one partition's [TierRole], one at a time.
+///
+/// Thread-safety: none; owned by the partition's shard.
+final class Archiver {
+    private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
+
+    /// After a change: a segment that has just been closed is flushed and replicated by then, as a rule.
+    private static final long SOON_MS = 100;
+
+    /// Elections and busy stores make single steps fail, which is no news for the operator.
+    private static final int SILENT_FAILURES = 3;
+
+    private final Partition partition;
+    private final Shard shard;
+    private final LogView log;
+    private final RemoteLog remote;
+    private final Shared shared;
+    private final Consumer<Manifest> onManifest;
+    private final String name;
+    private final Alarm alarm;
+    private volatile Term term = new Term(Integer.MIN_VALUE);
+    private long pauseMs = SOON_MS;
+    private int failures;
+    private boolean isBusy;
+    private boolean hasEnded;
+
+    /// What holds for one leader epoch. A step that ends after it reports to the old term, which nobody asks.
+    private static final class Term {
+        final int leaderEpoch;
+        final TierLeader leader;
+        final TierFollower follower;
+        RemoteLog.Versioned latest = new RemoteLog.Versioned(Manifest.NONE, ObjectStore.ABSENT);
+
+        Term(int leaderEpoch) {
+            this.leaderEpoch = leaderEpoch;
+            this.leader = new TierLeader(leaderEpoch);
+            this.follower = new TierFollower(leaderEpoch);
+        }
+    }
+
+    /// @param onManifest hears of each that is loaded or published
+    Archiver(LogView log, RemoteLog remote, Shared shared, Consumer<Manifest> onManifest) {
+        this.partition = log.partition();
+        this.shard = partition.shard();
+        this.log = log;
+        this.remote = remote;
+        this.shared = shared;
+        this.onManifest = onManifest;
+        this.name = "tiering of " + partition.id();
+        this.alarm = new Alarm(shard, this::proceed);
+    }
+
+    /// The manifest, if it is that of the present leader.
+    Optional<Manifest> manifest() {
+        return Optional.of(term.latest.manifest()).filter(known -> known.leaderEpoch() == partition.leaderEpoch());
+    }
+
+    /// As [RemoteTier#changed].
+    void changed() {
+        if (term.leaderEpoch != partition.leaderEpoch() || !partition.isInUse()) {
+            term = new Term(partition.leaderEpoch());
+            recovered();
+            proceedIn(0);
+        } else if (failures == 0) {
+            pauseMs = SOON_MS;
+            proceedIn(SOON_MS);
+        }
+    }
+
+    /// As [RemoteTier#skip].
+    void skip() {
+        term.follower.refused(log.nextOffset());
+        if (failures == 0) {
+            proceedIn(0);
+        }
+    }
+
+    private void proceedIn(long delayMs) {
+        alarm.ringBy(shard.monotonicMs() + Math.min(delayMs, shared.live().get(Settings.REMOTE_INTERVAL_MS)));
+    }
+
+    /// Pauses grow while nothing changes, up to the interval.
+    private void pause() {
+        pauseMs = Math.min(2 * pauseMs, Integer.MAX_VALUE);
+        proceedIn(pauseMs);
+    }
+
+    private void proceed() {
+        if (isBusy || hasEnded) {
+            return;
+        }
+        if (!partition.isInUse()) {
+            hasEnded = true;
+            alarm.cancel();
+            shared.archive().close(partition);
+            return;
+        }
+        try {
+            if (partition.tiering().isEnabled()) {
+                partition.tiering().prepareSegments();
+            }
+            TierRole role = partition.isLeader() ? term.leader : term.follower;
+            take(role.next(log, shard.nowMs()), role, term);
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void take(TierStep step, TierRole role, Term now) {
+        switch (step) {
+            case TierStep.Load _ ->
+                await(call(shared.catalogue(), 0, this::load).thenAccept(found -> role.loaded(know(now, found))));
+            case TierStep.Publish(Manifest manifest) -> await(publish(now, manifest));
+            case TierStep.Upload(long offset, long revision) ->
+                await(upload(offset, revision).thenAccept(now.leader::uploaded));
+            case TierStep.Sweep(Manifest manifest) -> await(sweep(manifest).thenRun(now.leader::swept));
+            case TierStep.DropLocal(long offset) ->
+                await(partition.tiering().beginAt(partition.log().tiering().prehistory(offset), log.startOffset()));
+            case TierStep.Skip(Manifest manifest) -> await(skip(now, manifest));
+            case TierStep.MoveStart(long offset) -> {
+                partition.tiering().moveStart(offset);
+                proceedIn(0);
+            }
+            case TierStep.Blocked(String reason) -> failed(new StoreException(reason));
+            case TierStep.Rest _ -> {
+                recovered();
+                pause();
+            }
+        }
+    }
+
+    private void await(CompletionStage<Void> step) {
+        Term begun = term;
+        isBusy = true;
+        step.whenComplete((_, error) -> {
+            isBusy = false;
+            if (error == null || !begun.equals(term)) {
+                proceed();
+            } else {
+                failed(error);
+            }
+        });
+    }
+
+    /// A call whose turn comes after its term is not made.
+    private <T> CompletionStage<T> call(Lane lane, long bytes, Supplier<T> work) {
+        Term begun = term;
+        return lane.submit(shard, bytes, () -> {
+            if (!begun.equals(term)) {
+                throw new CancellationException();
+            }
+            return work.get();
+        });
+    }
+
+    // --- steps
+
+    private RemoteLog.Versioned load() {
+        shared.archive().register(partition);
+        return remote.load();
+    }
+
+    private Manifest know(Term now, RemoteLog.Versioned found) {
+        now.latest = found;
+        onManifest.accept(found.manifest());
+        return found.manifest();
+    }
+
+    private CompletionStage<Void> publish(Term now, Manifest manifest) {
+        RemoteLog.Versioned before = now.latest;
+        if (manifest.abandoned().size() > before.manifest().abandoned().size()) {
+            LOG.atError()
+                    .addKeyValue("partition", partition.id())
+                    .addKeyValue("offset", manifest.endOffset())
+                    .log(
+                            "this leader lacks records that were uploaded; they are not served, and stay in {} for"
+                                    + " retention.ms",
+                            remote.folder());
+        }
+        return call(shared.catalogue(), 0, () -> remote.publish(manifest, before.version()))
+                .thenAccept(written -> {
+                    now.leader.published(know(now, written));
+                    if (manifest.endOffset() > before.manifest().endOffset()) {
+                        recovered();
+                    }
+                });
+    }
+
+    private CompletionStage<RemoteSegment> upload(long offset, long revision) {
+        SegmentRange range = partition.log().tiering().range(offset);
+        long nowMs = shard.nowMs();
+        return call(shared.uploads(), range.records().sizeInBytes(), () -> remote.upload(range, revision, nowMs))
+                .whenComplete((_, error) -> {
+                    range.records().release();
+                    shared.metrics()
+                            .uploadedBytes()
+                            .add(error == null ? range.records().sizeInBytes() : 0);
+                });
+    }
+
+    private CompletionStage<Manifest> sweep(Manifest manifest) {
+        return call(shared.deletions(), 0, () -> {
+            remote.sweep(manifest);
+            return manifest;
+        });
+    }
+
+    private CompletionStage<Void> skip(Term now, Manifest manifest) {
+        return call(
+                        shared.catalogue(),
+                        0,
+                        () -> remote.prehistory(manifest.segments().getLast()))
+                .thenCompose(prehistory -> {
+                    if (!now.equals(term) || prehistory.offset() <= log.nextOffset()) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    LOG.atInfo()
+                            .addKeyValue("partition", partition.id())
+                            .addKeyValue("offset", prehistory.offset())
+                            .log("this replica begins behind the records in the object store");
+                    return partition
+                            .tiering()
+                            .beginAt(
+                                    prehistory,
+                                    Math.clamp(log.startOffset(), manifest.startOffset(), prehistory.offset()));
+                });
+    }
+
+    // --- failures
+
+    private void failed(Throwable error) {
+        if (failures++ == 0) {
+            pauseMs = SOON_MS;
+        }
+        if (failures > SILENT_FAILURES) {
+            shared.troubles().begin(name, error);
+        }
+        pause();
+        switch (Troubles.cause(error)) {
+            case DirectoryFaultException fault -> partition.reader().unreadable(fault);
+            case CorruptBatchException damage
+            when failures == 1 -> partition.reader().unreadable(damage);
+            default -> {}
+        }
+    }
+
+    private void recovered() {
+        failures = 0;
+        shared.troubles().end(name);
+    }
+}

@@ -1,0 +1,125 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.log.OffsetAndTimestamp;
+import io.highwater.broker.log.index.AbortedTransaction;
+import io.highwater.broker.log.segment.BatchPosition;
+import io.highwater.broker.log.segment.BatchScanner;
+import io.highwater.broker.log.segment.FileRecords;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.server.runtime.partition.RemoteTier.Read;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Downloaded batches in a file, with one share of it. Thread-safety: immutable.
+///
+/// @param positions of some batches by their base offset, and of the first one under the lowest number
+record Chunk(
+        RemoteIndex.Entry entry,
+        FileRecords records,
+        NavigableMap<Long, Integer> positions,
+        List<AbortedTransaction> aborted)
+        implements AutoCloseable {
+    private static final int INDEX_INTERVAL_BYTES = 128 * 1024;
+    private static final int WINDOW_BYTES = 8 * 1024;
+
+    /// Blocking.
+    static Chunk of(RemoteIndex index, RemoteIndex.Entry entry, FileRecords records) {
+        var positions = new TreeMap<>(Map.of(Long.MIN_VALUE, 0));
+        try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
+            while (walk.advanceOrFail()) {
+                if (walk.position() - positions.lastEntry().getValue() >= INDEX_INTERVAL_BYTES) {
+                    positions.put(walk.batch().baseOffset(), walk.position());
+                }
+            }
+        }
+        return new Chunk(entry, records, positions, overlapping(index.aborted(), entry.baseOffset(), entry.endOffset()))
+                .share();
+    }
+
+    /// The same with another share of the file.
+    Chunk share() {
+        return new Chunk(entry, records.between(0, entry.size()), positions, aborted);
+    }
+
+    /// As [RemoteTier#read].
+    Read read(long offset, int maxBytes, long upper) {
+        Optional<BatchPosition> first = find(offset);
+        if (first.isEmpty()) {
+            return new Read.Hole(entry.endOffset());
+        }
+        int from = first.get().position();
+        int size = Math.min(
+                find(upper).map(BatchPosition::position).orElse(entry.size()) - from,
+                Math.max(maxBytes, first.get().size()));
+        return size <= 0
+                ? new Read.Pending()
+                : new Read.Found(records.between(from, from + size), overlapping(aborted, offset, upper));
+    }
+
+    /// The batch that holds `offset`, or the next one.
+    private Optional<BatchPosition> find(long offset) {
+        if (offset >= entry.endOffset()) {
+            return Optional.empty();
+        }
+        FileRecords rest = records.between(
+                Objects.requireNonNull(positions.floorEntry(offset)).getValue(), entry.size());
+        try (BatchScanner walk = rest.scan(WINDOW_BYTES)) {
+            while (walk.advanceOrFail()) {
+                if (walk.batch().lastOffset() >= offset) {
+                    return Optional.of(new BatchPosition(
+                            walk.position(),
+                            walk.batch().sizeInBytes(),
+                            walk.batch().baseOffset()));
+                }
+            }
+            return Optional.empty();
+        } finally {
+            rest.release();
+        }
+    }
+
+    /// The first record from `fromOffset` on whose timestamp is `timestamp` or later. Blocking.
+    Optional<OffsetAndTimestamp> search(long timestamp, long fromOffset) {
+        Optional<OffsetAndTimestamp> found = Optional.empty();
+        try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
+            while (found.isEmpty() && walk.advanceOrFail()) {
+                if (walk.batch().lastOffset() >= fromOffset && newestRecord(walk.batch()) >= timestamp) {
+                    ByteBuf whole = walk.readBatch();
+                    found = OffsetAndTimestamp.firstIn(new RecordBatch(whole, 0), timestamp, fromOffset);
+                    whole.release();
+                }
+            }
+        }
+        return found;
+    }
+
+    /// Of the whole batches from `fromOffset` on. Blocking.
+    long maxTimestamp(long fromOffset) {
+        long max = RecordBatch.NO_TIMESTAMP;
+        try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
+            while (walk.advanceOrFail()) {
+                max = walk.batch().baseOffset() < fromOffset ? max : Math.max(max, newestRecord(walk.batch()));
+            }
+        }
+        return max;
+    }
+
+    /// A topic that was once compacted may have batches without records.
+    static long newestRecord(RecordBatch batch) {
+        return batch.recordCount() == 0 ? RecordBatch.NO_TIMESTAMP : batch.maxTimestamp();
+    }
+
+    private static List<AbortedTransaction> overlapping(List<AbortedTransaction> all, long from, long upper) {
+        return all.stream().filter(one -> one.overlaps(from, upper)).toList();
+    }
+
+    @Override
+    public void close() {
+        records.release();
+    }
+}

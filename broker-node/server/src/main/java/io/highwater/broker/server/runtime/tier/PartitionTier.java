@@ -1,0 +1,71 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.core.tier.Manifest;
+import io.highwater.broker.server.runtime.partition.Lookup;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.RemoteTier;
+import io.highwater.broker.settings.Settings;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/// The remote tier of one partition: its [Archiver] writes, its [ColdReader] reads.
+final class PartitionTier implements RemoteTier {
+    private final Partition partition;
+    private final Shared shared;
+    private final ColdReader reader;
+    private final Archiver archiver;
+
+    PartitionTier(Partition partition, Shared shared) {
+        var log = new LogView(partition, partition.log());
+        RemoteLog remote = shared.archive().open(partition);
+        this.partition = partition;
+        this.shared = shared;
+        this.reader = new ColdReader(log, remote, shared);
+        this.archiver = new Archiver(log, remote, shared, reader::learn);
+    }
+
+    @Override
+    public void changed() {
+        archiver.changed();
+    }
+
+    @Override
+    public Read read(long offset, int maxBytes, long upper) {
+        return reader.read(offset, maxBytes, upper);
+    }
+
+    @Override
+    public CompletionStage<Lookup> offsetForTimestamp(long timestamp) {
+        return reader.search(timestamp, search -> search.first(timestamp));
+    }
+
+    @Override
+    public CompletionStage<Lookup> offsetOfMaxTimestamp(long least) {
+        return reader.search(least, search -> search.newest(least));
+    }
+
+    @Override
+    public OptionalLong endOffset() {
+        return archiver.manifest().stream()
+                .mapToLong(manifest -> Math.max(manifest.endOffset(), partition.logStartOffset()))
+                .findFirst();
+    }
+
+    @Override
+    public long sizeInBytes() {
+        return archiver.manifest().map(Manifest::sizeInBytes).orElse(0L);
+    }
+
+    /// While the store has trouble, a replica is better off with what the leader's disk has.
+    @Override
+    public boolean spares(long offset) {
+        return offset < endOffset().orElse(0)
+                && shared.troubles().count() == 0
+                && shared.live().get(Settings.FOLLOWERS_SKIP_TIERED);
+    }
+
+    @Override
+    public void skip() {
+        archiver.skip();
+    }
+}

@@ -1,0 +1,110 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.log.SegmentRange;
+import io.highwater.broker.log.index.AbortedTransaction;
+import io.highwater.broker.log.segment.BatchScanner;
+import io.highwater.broker.log.segment.FileRecords;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/// Divides a remote segment into chunks of whole batches, which are downloaded one by one.
+///
+/// @param aborted see [SegmentRange#aborted]
+record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
+    /// Only a single batch makes a larger chunk.
+    static final int CHUNK_BYTES = 4 * 1024 * 1024;
+
+    /// @param checksum CRC-32C of all its bytes; those of the batches leave out offsets and epochs
+    record Entry(long baseOffset, long endOffset, int position, int size, long maxTimestamp, int checksum) {}
+
+    /// Reads and verifies the whole range: the upload becomes the only copy. Blocking.
+    ///
+    /// @throws CorruptBatchException when it is damaged
+    static RemoteIndex of(SegmentRange range) {
+        FileRecords records = range.records();
+        var entries = new ArrayList<Entry>();
+        int origin = (int) records.position();
+        int from = origin;
+        long baseOffset = range.baseOffset();
+        long nextOffset = -1;
+        long maxTimestamp = RecordBatch.NO_TIMESTAMP;
+        try (BatchScanner walk = records.scan(BatchScanner.LONG_WALK)) {
+            while (walk.advanceOrFail()) {
+                walk.requireValid(nextOffset, range.endOffset());
+                if (walk.nextPosition() - from > CHUNK_BYTES && walk.position() > from) {
+                    entries.add(entry(records, from, walk.position(), baseOffset, nextOffset, maxTimestamp));
+                    from = walk.position();
+                    baseOffset = nextOffset;
+                    maxTimestamp = RecordBatch.NO_TIMESTAMP;
+                }
+                nextOffset = walk.batch().nextOffset();
+                maxTimestamp = Math.max(maxTimestamp, Chunk.newestRecord(walk.batch()));
+            }
+        }
+        entries.add(entry(records, from, origin + records.sizeInBytes(), baseOffset, range.endOffset(), maxTimestamp));
+        return new RemoteIndex(entries, range.aborted());
+    }
+
+    private static Entry entry(FileRecords all, int from, int to, long baseOffset, long endOffset, long maxTimestamp) {
+        FileRecords chunk = all.between(from, to);
+        try {
+            return new Entry(
+                    baseOffset, endOffset, from - (int) all.position(), to - from, maxTimestamp, checksum(chunk));
+        } finally {
+            chunk.release();
+        }
+    }
+
+    static int checksum(FileRecords records) {
+        try (var in = new CheckedInputStream(records.stream(), new CRC32C())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return (int) in.getChecksum().getValue();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The chunks from the one that holds `offset` on.
+    List<Entry> from(long offset) {
+        return entries.stream().dropWhile(entry -> entry.endOffset <= offset).toList();
+    }
+
+    long maxTimestamp() {
+        return entries.stream().mapToLong(Entry::maxTimestamp).max().orElseThrow();
+    }
+
+    static RemoteIndex read(ByteBuf in) {
+        return new RemoteIndex(
+                IntStream.range(0, in.readInt())
+                        .mapToObj(_ -> new Entry(
+                                in.readLong(), in.readLong(), in.readInt(), in.readInt(), in.readLong(), in.readInt()))
+                        .toList(),
+                IntStream.range(0, in.readInt())
+                        .mapToObj(
+                                _ -> new AbortedTransaction(in.readLong(), in.readLong(), in.readLong(), in.readLong()))
+                        .toList());
+    }
+
+    void write(ByteBuf out) {
+        out.writeInt(entries.size());
+        entries.forEach(entry -> out.writeLong(entry.baseOffset)
+                .writeLong(entry.endOffset)
+                .writeInt(entry.position)
+                .writeInt(entry.size)
+                .writeLong(entry.maxTimestamp)
+                .writeInt(entry.checksum));
+        out.writeInt(aborted.size());
+        aborted.forEach(one -> out.writeLong(one.producerId())
+                .writeLong(one.firstOffset())
+                .writeLong(one.lastOffset())
+                .writeLong(one.lastStableOffset()));
+    }
+}

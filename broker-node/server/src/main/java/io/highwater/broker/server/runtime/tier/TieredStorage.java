@@ -1,0 +1,144 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.LogFile;
+import io.highwater.broker.server.metrics.MetricRegistry;
+import io.highwater.broker.server.metrics.Sample;
+import io.highwater.broker.server.metrics.TierMetrics;
+import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.RemoteTier;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.storage.LogDirectories;
+import io.highwater.broker.server.store.ObjectStore;
+import io.highwater.broker.server.store.StoreException;
+import io.highwater.broker.settings.Settings;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntSupplier;
+
+/// Tiered storage of one node. Besides serving its partitions, it checks the store at intervals and removes deleted
+/// topics from it. The node starts and takes writes whether the store answers or not.
+///
+/// Thread-safety: any thread.
+public final class TieredStorage implements AutoCloseable {
+    private static final String NAME = "tiered storage";
+    private static final int CATALOGUE_CALLS = 8;
+    private static final int DELETIONS = 4;
+    private static final long RETRY_MS = 2_000;
+
+    private final Setup node;
+    private final Shared shared;
+    private final AtomicLong scratchFiles = new AtomicLong();
+    private volatile boolean closed;
+
+    /// @param shard owns the timers
+    /// @param disk  for the cache
+    public record Setup(
+            Shard shard,
+            Background background,
+            Disk disk,
+            LogDirectories directories,
+            ClusterMetadata metadata,
+            LiveSettings live) {}
+
+    public TieredStorage(Setup node, ObjectStore store, MetricRegistry registry) {
+        this.node = node;
+        LiveSettings live = node.live();
+        this.shared = new Shared(
+                new Archive(
+                        store,
+                        node.directories().clusterId(),
+                        node.directories().metadataId(),
+                        this::scratchFile),
+                lane(() -> CATALOGUE_CALLS, () -> -1),
+                lane(
+                        () -> live.get(Settings.REMOTE_COPIERS),
+                        () -> live.get(Settings.REMOTE_COPY_RATE).doubleValue()),
+                lane(
+                        () -> live.get(Settings.REMOTE_READERS),
+                        () -> live.get(Settings.REMOTE_FETCH_RATE).doubleValue()),
+                lane(() -> DELETIONS, () -> -1),
+                new ChunkCache(live.get(Settings.REMOTE_CACHE_BYTES), node.background()::run),
+                new Troubles(node.shard(), node.metadata().stalls()),
+                new TierMetrics(registry),
+                live);
+        registry.gauge(
+                "highwater_remote_cache_bytes",
+                "Disk space that downloaded records take.",
+                () -> List.of(Sample.of((double) shared.cache().sizeInBytes())));
+        registry.gauge(
+                "highwater_remote_stalled",
+                "Partitions whose tiering keeps failing, and 1 for a store that cannot be used.",
+                () -> List.of(Sample.of(shared.troubles().count())));
+    }
+
+    private Lane lane(IntSupplier width, DoubleSupplier bytesPerSecond) {
+        return new Lane(node.shard(), node.background(), width, bytesPerSecond);
+    }
+
+    /// A file without a name: its space is free when its last reader is done, and after a crash.
+    private LogFile scratchFile() {
+        LogDirectories directories = node.directories();
+        Path path = directories.dataPaths().stream()
+                .filter(directory -> !directories.failed().containsKey(directory))
+                .max(Comparator.comparingLong(node.disk()::usableBytes))
+                .orElseThrow(() -> new StoreException("all log directories have failed"))
+                .resolve(".highwater_download_" + scratchFiles.incrementAndGet());
+        LogFile file = node.disk().open(path);
+        try {
+            node.disk().delete(path);
+            return file;
+        } catch (DirectoryFaultException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /// On the partition's shard.
+    public RemoteTier open(Partition partition) {
+        return new PartitionTier(partition, shared);
+    }
+
+    /// Not before the node has the newest metadata: a topic that it lacks counts as deleted.
+    public void start() {
+        node.shard().execute(this::check);
+    }
+
+    private void check() {
+        if (closed) {
+            return;
+        }
+        shared.cache().expire(node.shard().monotonicMs());
+        shared.deletions()
+                .submit(node.shard(), 0, () -> {
+                    shared.archive().verify();
+                    shared.archive().purge(id -> node.metadata().topicName(id).isPresent());
+                    return true;
+                })
+                .whenComplete((_, error) -> {
+                    long intervalMs = node.live().get(Settings.REMOTE_INTERVAL_MS);
+                    if (error == null) {
+                        shared.troubles().end(NAME);
+                    } else {
+                        shared.troubles().begin(NAME, error);
+                    }
+                    node.shard().schedule(error == null ? intervalMs : Math.min(intervalMs, RETRY_MS), this::check);
+                });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        shared.troubles().close();
+        List.of(shared.catalogue(), shared.uploads(), shared.downloads(), shared.deletions())
+                .forEach(Lane::close);
+        shared.cache().close();
+    }
+}

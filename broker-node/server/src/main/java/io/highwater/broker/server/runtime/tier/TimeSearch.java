@@ -1,0 +1,54 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.log.OffsetAndTimestamp;
+import java.util.List;
+import java.util.Optional;
+
+/// A search by time in remote segments. Manifest and indexes lead it to one chunk, as a rule. Blocking.
+///
+/// @param fromOffset the start of the log, which may lie within the first segment
+record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffset) {
+    /// The first record whose timestamp is `timestamp` or later.
+    Optional<OffsetAndTimestamp> first(long timestamp) {
+        return segments.stream()
+                .filter(segment -> segment.maxTimestamp() >= timestamp)
+                .flatMap(segment -> first(segment, timestamp).stream())
+                .findFirst();
+    }
+
+    private Optional<OffsetAndTimestamp> first(RemoteSegment segment, long timestamp) {
+        RemoteIndex index = remote.index(segment);
+        return index.from(fromOffset).stream()
+                .filter(entry -> entry.maxTimestamp() >= timestamp)
+                .flatMap(entry -> {
+                    try (Chunk chunk = remote.download(segment, index, entry)) {
+                        return chunk.search(timestamp, fromOffset).stream();
+                    }
+                })
+                .findFirst();
+    }
+
+    /// The first record with the largest timestamp, unless that is below `least`.
+    Optional<OffsetAndTimestamp> newest(long least) {
+        return first(segments.stream()
+                .filter(segment -> segment.maxTimestamp() >= least)
+                .mapToLong(this::maxTimestamp)
+                .reduce(least, Math::max));
+    }
+
+    /// Deleted records may have had later timestamps.
+    private long maxTimestamp(RemoteSegment segment) {
+        if (segment.baseOffset() >= fromOffset) {
+            return segment.maxTimestamp();
+        }
+        RemoteIndex index = remote.index(segment);
+        List<RemoteIndex.Entry> entries = index.from(fromOffset);
+        try (Chunk first = remote.download(segment, index, entries.getFirst())) {
+            return entries.stream()
+                    .skip(1)
+                    .mapToLong(RemoteIndex.Entry::maxTimestamp)
+                    .reduce(first.maxTimestamp(fromOffset), Math::max);
+        }
+    }
+}

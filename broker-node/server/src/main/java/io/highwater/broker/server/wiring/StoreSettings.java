@@ -1,0 +1,117 @@
+package io.highwater.broker.server.wiring;
+
+import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.config.InvalidConfigurationException;
+import io.highwater.broker.server.store.DirectoryStore;
+import io.highwater.broker.server.store.ObjectStore;
+import io.highwater.broker.server.store.S3Bucket;
+import io.highwater.broker.server.store.S3Signer;
+import io.highwater.broker.server.store.S3Store;
+import io.highwater.broker.settings.Setting;
+import io.highwater.broker.settings.Settings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Makes the object store that a node's configuration names. Nothing is sent yet.
+public record StoreSettings(BrokerConfig config, Map<String, String> environment) {
+    /// Empty for a node without tiered storage, and for one that is only a controller.
+    ///
+    /// @throws InvalidConfigurationException when the settings name no usable store
+    public Optional<ObjectStore> open() {
+        if (!config.get(Settings.TIERED_STORAGE) || !config.isBroker()) {
+            return Optional.empty();
+        }
+        boolean isS3 = Stream.of(Settings.S3_BUCKET, Settings.S3_ENDPOINT, Settings.S3_PREFIX)
+                .anyMatch(setting -> !config.get(setting).isEmpty());
+        String directory = config.get(Settings.REMOTE_DIRECTORY);
+        require(
+                !isS3 || directory.isEmpty(),
+                "set either highwater.remote.directory or highwater.remote.s3.*, not both");
+        if (isS3) {
+            String region = value(Settings.S3_REGION, "AWS_REGION")
+                    .or(() -> variable("AWS_DEFAULT_REGION"))
+                    .orElse("us-east-1");
+            require(region.matches("[a-zA-Z0-9-]+"), "highwater.remote.s3.region must be a name such as eu-west-1");
+            return Optional.of(new S3Store(bucket(region), signer(region)));
+        }
+        boolean hasPlugIn =
+                config.written("remote.log.storage.manager.class.name").isPresent();
+        require(
+                !directory.isEmpty() || (config.isAlone() && !hasPlugIn),
+                "remote.log.storage.system.enable needs highwater.remote.s3.bucket, or a highwater.remote.directory"
+                        + " that all nodes share");
+        return Optional.of(new DirectoryStore(
+                directory.isEmpty() ? config.logDirs().getFirst().resolve("remote") : Path.of(directory)));
+    }
+
+    private S3Bucket bucket(String region) {
+        String name = config.get(Settings.S3_BUCKET);
+        require(
+                name.matches("[a-z0-9][a-z0-9.-]*[a-z0-9]"),
+                "highwater.remote.s3.bucket must be a bucket's name, without s3:// or a folder");
+        String own = config.get(Settings.S3_ENDPOINT);
+        boolean isPathStyle = switch (config.get(Settings.S3_ADDRESSING)) {
+            case "path" -> true;
+            case "host" -> false;
+            default -> !own.isEmpty() || name.contains(".");
+        };
+        URI endpoint = endpoint(own.isEmpty() ? "https://s3." + region + ".amazonaws.com" : own);
+        require(
+                isPathStyle || !endpoint.getHost().matches("[\\d.]+|\\[.*"),
+                "highwater.remote.s3.addressing=host needs an endpoint with a host name");
+        return new S3Bucket(endpoint, name, config.get(Settings.S3_PREFIX), isPathStyle);
+    }
+
+    /// The value is not repeated: people put keys into URLs.
+    private static URI endpoint(String url) {
+        String problem =
+                "highwater.remote.s3.endpoint must be like https://host or http://host:9000, without a path, a user or"
+                        + " underscores";
+        require(url.matches("https?://[^/@?#]+/?"), problem);
+        try {
+            URI endpoint = new URI(url).parseServerAuthority();
+            require(endpoint.getPort() <= 65_535, problem);
+            return endpoint;
+        } catch (URISyntaxException _) {
+            throw new InvalidConfigurationException(List.of(problem));
+        }
+    }
+
+    private S3Signer signer(String region) {
+        String id = value(Settings.S3_ACCESS_KEY_ID, "AWS_ACCESS_KEY_ID").orElse("");
+        String secret =
+                value(Settings.S3_SECRET_ACCESS_KEY, "AWS_SECRET_ACCESS_KEY").orElse("");
+        require(
+                !id.isEmpty() && !secret.isEmpty(),
+                "S3 needs highwater.remote.s3.access.key.id and highwater.remote.s3.secret.access.key, or"
+                        + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+        // A token belongs to the key that the environment has.
+        String token = variable("AWS_ACCESS_KEY_ID")
+                .filter(id::equals)
+                .flatMap(_ -> variable("AWS_SESSION_TOKEN"))
+                .orElse("");
+        require(
+                (id + token).matches("\\p{Graph}+"),
+                "the access key and the session token for S3 must be ASCII without spaces");
+        return new S3Signer(region, id, secret, token);
+    }
+
+    private Optional<String> value(Setting<String> setting, String variable) {
+        return Optional.of(config.get(setting)).filter(text -> !text.isEmpty()).or(() -> variable(variable));
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).map(String::strip).filter(text -> !text.isEmpty());
+    }
+
+    private static void require(boolean holds, String problem) {
+        if (!holds) {
+            throw new InvalidConfigurationException(List.of(problem));
+        }
+    }
+}

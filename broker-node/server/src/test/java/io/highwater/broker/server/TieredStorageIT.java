@@ -1,0 +1,216 @@
+package io.highwater.broker.server;
+
+import static io.highwater.broker.server.TieredTopic.numbers;
+import static io.highwater.broker.server.TieredTopic.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.broker.server.store.DirectoryStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+
+/// One node with its default store, through Apache Kafka's clients.
+class TieredStorageIT {
+    @TempDir
+    static Path directory;
+
+    private static RunningBroker broker;
+    private TieredTopic topic;
+
+    @BeforeAll
+    static void start() {
+        var settings = new HashMap<>(TieredTopic.NODE);
+        settings.put("highwater.remote.cache.bytes", "3000000");
+        settings.put("transaction.state.log.num.partitions", "1");
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
+        settings.put(
+                "listeners",
+                "PLAINTEXT://127.0.0.1:" + RunningCluster.freePorts(1).getFirst());
+        broker = new RunningBroker(directory, settings);
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    @BeforeEach
+    void createTopic(TestInfo test) throws Exception {
+        topic = new TieredTopic(
+                        broker.broker().bootstrapServers(),
+                        test.getTestMethod().orElseThrow().getName())
+                .create(1);
+    }
+
+    @AfterEach
+    void closeClients() {
+        topic.close();
+    }
+
+    @Test
+    void recordsAndOffsetsAreFoundInBothTiersAlsoAfterARestart() throws Exception {
+        topic.set("segment.bytes=6000000");
+        topic.write(700);
+        topic.tier();
+        assertThat(topic.offset(OffsetSpec.maxTimestamp())).isEqualTo(699);
+        assertThat(topic.offset(OffsetSpec.latestTiered())).isEqualTo(699);
+        assertThat(topic.offset(OffsetSpec.earliestPendingUpload())).isEqualTo(700);
+        topic.set("local.retention.ms=-2");
+        topic.write(20);
+        broker.restart();
+
+        assertThat(topic.offset(OffsetSpec.earliest())).isZero();
+        assertThat(topic.offset(OffsetSpec.earliestLocal())).isEqualTo(700);
+        assertThat(topic.offset(OffsetSpec.maxTimestamp())).isEqualTo(719);
+        for (int offset : new int[] {0, 501, 699, 710}) {
+            assertThat(topic.offset(OffsetSpec.forTimestamp(topic.beginMs + offset)))
+                    .isEqualTo(offset);
+        }
+        assertThat(topic.read(0)).isEqualTo(numbers(0, 720));
+    }
+
+    @Test
+    void anAbortHidesRecordsThatLieSegmentsBeforeIt() throws Exception {
+        abort250AndCommit10();
+
+        assertThat(topic.read(0)).isEqualTo(numbers(250, 260));
+        assertThat(topic.read(150)).isEqualTo(numbers(250, 260));
+    }
+
+    private void abort250AndCommit10() throws Exception {
+        topic.tier();
+        try (var producer = topic.producer(Map.of("transactional.id", topic.partition.topic()))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            topic.write(producer, 250);
+            assertThat(objects(".log")).isEmpty();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            topic.write(producer, 10);
+            producer.commitTransaction();
+        }
+        topic.awaitCold();
+    }
+
+    @Test
+    @Tag("full")
+    void aShareGroupFindsItsStartAndItsRecordsInTheStore() throws Exception {
+        abort250AndCommit10();
+        var settings = Stream.of(
+                new ConfigEntry("share.auto.offset.reset", "by_duration:PT1H"),
+                new ConfigEntry("share.isolation.level", "read_committed"));
+        topic.admin
+                .incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.GROUP, "workers"),
+                        settings.map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                                .toList()))
+                .all()
+                .get();
+        var keys = new ArrayList<Integer>();
+        try (var consumer = new KafkaShareConsumer<>(
+                topic.client(Map.of("group.id", "workers")), new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topic.partition.topic()));
+            soon().pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> keys.add(Integer.valueOf(record.key())));
+                return keys.contains(259);
+            });
+        }
+        assertThat(keys).isEqualTo(numbers(250, 260));
+    }
+
+    @Test
+    void deletedRecordsRetentionAndADeletedTopicLeaveTheStore() throws Exception {
+        topic.write(450);
+        topic.tier();
+
+        topic.admin
+                .deleteRecords(Map.of(topic.partition, RecordsToDelete.beforeOffset(150)))
+                .all()
+                .get();
+        assertThat(topic.offset(OffsetSpec.forTimestamp(0))).isEqualTo(150);
+        assertThatThrownBy(() -> topic.read(149)).hasMessageContaining("out of range");
+        soon().until(() -> objects(".log").size() == 4);
+
+        topic.set("retention.bytes=1000000");
+        soon().until(() -> objects(".log").size() == 2);
+        long start = topic.offset(OffsetSpec.earliest());
+        assertThat(topic.read(start)).isEqualTo(numbers(start, 450)).hasSizeBetween(100, 200);
+
+        topic.admin.deleteTopics(List.of(topic.partition.topic())).all().get();
+        soon().until(() -> objects("").isEmpty());
+    }
+
+    @Test
+    void switchingOffNeedsConsentAndCanBeFollowedBySwitchingOn() throws Exception {
+        topic.write(50);
+        topic.tier();
+        refuses("remote.storage.enable=false", "remote.log.delete.on.disable=true");
+        refuses("cleanup.policy=compact,delete", "Compacted");
+        refuses("local.retention.ms=-1", "must not keep more than retention.ms");
+        refuses("remote.log.copy.disable=true", "must be -2 or equal");
+
+        topic.set("remote.storage.enable=false", "remote.log.delete.on.disable=true");
+        soon().until(() -> objects(".log").isEmpty());
+        assertThat(topic.offset(OffsetSpec.earliest())).isEqualTo(50);
+
+        topic.write(50);
+        topic.tier();
+        assertThat(topic.read(50)).isEqualTo(numbers(50, 100));
+    }
+
+    private void refuses(String setting, String reason) {
+        assertThatThrownBy(() -> topic.set(setting))
+                .hasCauseInstanceOf(InvalidConfigurationException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void aDamagedObjectIsAnErrorUntilItIsRestored() throws Exception {
+        topic.write(250);
+        topic.tier();
+        for (String suffix : List.of(".log", ".chunks")) {
+            Path object = objects(suffix).get(1);
+            byte[] sound = Files.readAllBytes(object);
+            byte[] damaged = sound.clone();
+            // In a batch, this is its offset, which its own checksum leaves out.
+            damaged[6] ^= 1;
+            Files.write(object, damaged);
+            assertThatThrownBy(() -> topic.read(0)).hasMessageContaining("corrupt");
+            assertThat(topic.read(240)).isEqualTo(numbers(240, 250));
+            Files.write(object, sound);
+        }
+        soon().ignoreExceptions().until(() -> topic.read(0).equals(numbers(0, 250)));
+    }
+
+    private List<Path> objects(String suffix) {
+        Path root = directory.resolve("remote");
+        return new DirectoryStore(root)
+                .list("topics/").stream()
+                        .filter(key -> key.contains(topic.partition.topic()) && key.endsWith(suffix))
+                        .sorted()
+                        .map(root::resolve)
+                        .toList();
+    }
+}
