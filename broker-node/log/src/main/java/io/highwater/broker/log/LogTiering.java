@@ -94,11 +94,15 @@ public final class LogTiering {
     }
 
     /// Closes the active segment if local retention does not keep it. A quiet log would never upload it otherwise.
-    public void rollIfExpired(long nowMs) {
-        if (expired(log.nextOffset(), nowMs) == segments.count()) {
+    ///
+    /// @return whether it did
+    public boolean rollIfExpired(long nowMs) {
+        var isExpired = expired(log.nextOffset(), nowMs) == segments.count();
+        if (isExpired) {
             failStop.requireNoFault();
             writer.roll(nowMs);
         }
+        return isExpired;
     }
 
     private int expired(long limit, long nowMs) {

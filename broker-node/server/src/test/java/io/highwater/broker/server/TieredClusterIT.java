@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -90,6 +91,24 @@ class TieredClusterIT {
             topic.awaitCold();
             assertThat(topic.read(0)).isEqualTo(numbers(0, 300));
             soon().until(() -> !page(broker, "health").contains("stalled"));
+        }
+    }
+
+    @Test
+    void aDiskThatFilledWhileTheStoreWasDownGetsRoomAgain() throws Exception {
+        var disk = new SmallDisk(directory, 16 << 20);
+        try (var broker = new RunningBroker(directory.resolve("data"), settings(), disk);
+                var topic = new TieredTopic(broker.broker().bootstrapServers(), "events").create(1)) {
+            minio.close();
+            try {
+                topic.set("remote.storage.enable=true", "local.retention.bytes=100000");
+                topic.write(450);
+                Files.write(directory.resolve("ballast"), new byte[disk.room()]);
+            } finally {
+                minio.start();
+            }
+            soon().until(() -> disk.room() > 3_000_000);
+            assertThat(topic.read(300)).isEqualTo(numbers(300, 450));
         }
     }
 

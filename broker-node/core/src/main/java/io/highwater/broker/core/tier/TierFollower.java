@@ -5,6 +5,10 @@ import org.jspecify.annotations.Nullable;
 /// A follower only reads the store. It trusts a manifest that its own leader has written, and reads it anew before
 /// each thing that it does.
 public final class TierFollower implements TierRole {
+    private static final TierStep WITHOUT_MANIFEST = new TierStep.Blocked(
+            "this replica waits for its leader's manifest; check the leader's health, and that all nodes"
+                    + " use the same store");
+
     private final int leaderEpoch;
     private @Nullable Manifest loaded;
 
@@ -37,6 +41,9 @@ public final class TierFollower implements TierRole {
         if (manifest == null) {
             return new TierStep.Load();
         }
+        if (manifest.revision() == 0) {
+            return WITHOUT_MANIFEST;
+        }
         if (isBehind) {
             return skip(manifest, log);
         }
@@ -49,8 +56,6 @@ public final class TierFollower implements TierRole {
                         && !manifest.segments().isEmpty()
                         && manifest.endOffset() > log.nextOffset()
                 ? new TierStep.Skip(manifest)
-                : new TierStep.Blocked(
-                        "this replica waits for its leader's manifest; check the leader's health, and that all nodes"
-                                + " use the same store");
+                : WITHOUT_MANIFEST;
     }
 }

@@ -185,6 +185,9 @@ class TierRolesTest {
     void aFollowerTrustsOnlyItsOwnLeadersManifest() {
         var follower = new TierFollower(EPOCH);
         log.keepsLocal = false;
+        follower.loaded(Manifest.NONE);
+        assertThat(follower.next(log, 0)).isInstanceOf(TierStep.Blocked.class);
+
         follower.loaded(manifest(EPOCH - 1, 0, 20));
         assertThat(follower.next(log, 0)).isEqualTo(new TierStep.Rest());
 

@@ -20,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Objects as files. Several nodes may share the directory if its file system has locks. A write that a crash has
 /// interrupted leaves a file whose name begins with its key, and which is listed like an object.
@@ -132,12 +134,18 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String folder) {
+    public List<String> list(String folder, int limit, Predicate<String> wanted) {
         var keys = new ArrayList<String>();
         try (var children = Files.newDirectoryStream(root.resolve(folder))) {
             for (Path child : children) {
                 String key = folder + child.getFileName();
-                keys.addAll(Files.isDirectory(child) ? list(key + "/") : List.of(key));
+                keys.addAll(
+                        Files.isDirectory(child)
+                                ? list(key + "/", limit - keys.size(), wanted)
+                                : Stream.of(key).filter(wanted).toList());
+                if (keys.size() == limit) {
+                    break;
+                }
             }
         } catch (NoSuchFileException _) {
             // A folder exists only while it has objects.

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// What tiered storage asks of an object store. An object appears whole or not at all, and is durable and visible to
@@ -49,7 +50,12 @@ public interface ObjectStore extends AutoCloseable {
     /// All keys in and below a folder, in no particular order.
     ///
     /// @param folder ends with `/`
-    List<String> list(String folder);
+    default List<String> list(String folder) {
+        return list(folder, Integer.MAX_VALUE, _ -> true);
+    }
+
+    /// At most `limit` of those keys that are `wanted`. The others take no memory.
+    List<String> list(String folder, int limit, Predicate<String> wanted);
 
     /// It is fine when there is no such object.
     void delete(String key);

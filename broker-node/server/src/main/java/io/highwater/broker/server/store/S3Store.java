@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 
 /// Amazon S3, or a store with its API and conditional writes. A segment is smaller than the 5 GB of a single PUT, so
 /// there are no multipart uploads. The signed `Content-MD5` protects each body: it is the checksum that all stores
@@ -86,16 +87,20 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String folder) {
+    public List<String> list(String folder, int limit, Predicate<String> wanted) {
         var keys = new ArrayList<String>();
         String token = "";
         do {
             var page =
                     S3Listing.parse(accepted(send("GET", bucket.listing(folder, token), Map.of(), NO_CONTENT, NO_SINK))
                             .body());
-            page.keys().forEach(key -> keys.add(key.substring(bucket.prefix().length())));
+            page.keys().stream()
+                    .map(key -> key.substring(bucket.prefix().length()))
+                    .filter(wanted)
+                    .limit((long) limit - keys.size())
+                    .forEach(keys::add);
             token = page.nextToken();
-        } while (!token.isEmpty());
+        } while (!token.isEmpty() && keys.size() < limit);
         return keys;
     }
 

@@ -88,6 +88,9 @@ abstract class ObjectStoreContract {
         store.delete("t/1/gone");
 
         assertThat(store.list("t/1/")).containsExactlyInAnyOrder("t/1/a", "t/1/deep/b");
+        assertThat(store.list("t/", 1, key -> !key.endsWith("a")))
+                .singleElement()
+                .isIn("t/1/deep/b", "t/10/c");
     }
 
     @Test

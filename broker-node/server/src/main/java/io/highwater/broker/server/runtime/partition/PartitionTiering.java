@@ -1,10 +1,12 @@
 package io.highwater.broker.server.runtime.partition;
 
+import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogTiering;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.runtime.shard.Background;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ public final class PartitionTiering {
     private Function<Partition, RemoteTier> opener = MissingTier::new;
     private @Nullable RemoteTier remote;
     private boolean isWriting;
+    private long nextRollMs = Long.MIN_VALUE;
 
     PartitionTiering(Partition partition, Background background) {
         this.partition = partition;
@@ -61,12 +64,15 @@ public final class PartitionTiering {
 
     /// Drops the segments before the start, closes the active one if it has expired, and flushes the closed ones.
     ///
+    /// @param rollIntervalMs between two segments that are closed early: old records have expired on arrival
     /// @throws DirectoryFaultException when the disk fails
-    public void prepareSegments() {
+    public void prepareSegments(long rollIntervalMs) {
         long nowMs = partition.shard().nowMs();
         partition.upkeep().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
         try {
-            log.tiering().rollIfExpired(nowMs);
+            if (partition.steadyMs() >= nextRollMs && log.tiering().rollIfExpired(nowMs)) {
+                nextRollMs = partition.steadyMs() + rollIntervalMs;
+            }
         } catch (DiskFullException _) {
             // Uploading the other segments makes room.
         }
@@ -95,7 +101,7 @@ public final class PartitionTiering {
                     return prehistory;
                 })
                 .thenAccept(saved -> {
-                    if (partition.isInUse() && partition.leaderEpoch() == leaderEpoch && isEnabled()) {
+                    if (isUnchanged(leaderEpoch)) {
                         partition
                                 .upkeep()
                                 .deleteLater(tiering.beginAt(
@@ -106,10 +112,32 @@ public final class PartitionTiering {
                         tiering.discard(saved);
                     }
                 })
+                .exceptionallyCompose(error -> error.getCause() instanceof DiskFullException
+                                && isUnchanged(leaderEpoch)
+                                && prehistory.offset() <= log.recoveryPoint()
+                        ? makeRoomFirst(prehistory, startOffset)
+                        : CompletableFuture.failedFuture(error))
                 .whenComplete((_, _) -> {
                     isWriting = false;
                     partition.workEnded();
                 });
+    }
+
+    /// On a full disk the segments must go before the prehistory can be written. Until it is, a crash is covered as
+    /// with ordinary retention: by the snapshots and the epoch checkpoint.
+    private CompletionStage<Void> makeRoomFirst(Prehistory prehistory, long startOffset) {
+        LogTiering tiering = log.tiering();
+        DeletionTask deletion =
+                tiering.beginAt(prehistory, startOffset, partition.shard().nowMs());
+        return background.submit(partition.shard(), () -> {
+            deletion.run();
+            tiering.save(prehistory);
+            return null;
+        });
+    }
+
+    private boolean isUnchanged(int leaderEpoch) {
+        return partition.isInUse() && partition.leaderEpoch() == leaderEpoch && isEnabled();
     }
 
     /// Whether a file of the log is being written.

@@ -110,10 +110,23 @@ final class Archive {
             String topic = note.substring(notes.length());
             Matcher name = TOPIC.matcher(topic);
             if (name.matches() && !openLogs.containsKey(topic) && !exists.test(Uuid.parse(name.group(1)))) {
-                List<String> objects = store.list(TOPICS + topic + "/");
-                (objects.isEmpty() ? List.of(note) : objects).forEach(store::delete);
+                if (deleteAll(TOPICS + topic + "/") == 0) {
+                    store.delete(note);
+                }
                 noted.remove(topic);
             }
         }
+    }
+
+    /// Returns how many objects there were.
+    private long deleteAll(String folder) {
+        long count = 0;
+        List<String> portion;
+        do {
+            portion = store.list(folder, RemoteLog.SWEPT_AT_ONCE, _ -> true);
+            portion.forEach(store::delete);
+            count += portion.size();
+        } while (portion.size() == RemoteLog.SWEPT_AT_ONCE);
+        return count;
     }
 }

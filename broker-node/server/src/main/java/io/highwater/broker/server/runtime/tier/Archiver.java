@@ -47,6 +47,7 @@ final class Archiver {
     private volatile Term term = new Term(Integer.MIN_VALUE);
     private long pauseMs = SOON_MS;
     private int failures;
+    private boolean hasReportedDamage;
     private boolean isBusy;
     private boolean hasEnded;
 
@@ -123,7 +124,7 @@ final class Archiver {
         }
         try {
             if (partition.tiering().isEnabled()) {
-                partition.tiering().prepareSegments();
+                partition.tiering().prepareSegments(shared.live().get(Settings.REMOTE_INTERVAL_MS));
             }
             TierRole role = partition.isLeader() ? term.leader : term.follower;
             take(role.next(log, shard.nowMs()), role, term);
@@ -139,7 +140,7 @@ final class Archiver {
             case TierStep.Publish(Manifest manifest) -> await(publish(now, manifest));
             case TierStep.Upload(long offset, long revision) ->
                 await(upload(offset, revision).thenAccept(now.leader::uploaded));
-            case TierStep.Sweep(Manifest manifest) -> await(sweep(manifest).thenRun(now.leader::swept));
+            case TierStep.Sweep(Manifest manifest) -> await(sweep(now, manifest));
             case TierStep.DropLocal(long offset) ->
                 await(partition.tiering().beginAt(partition.log().tiering().prehistory(offset), log.startOffset()));
             case TierStep.Skip(Manifest manifest) -> await(skip(now, manifest));
@@ -224,10 +225,11 @@ final class Archiver {
                 });
     }
 
-    private CompletionStage<Manifest> sweep(Manifest manifest) {
-        return call(shared.deletions(), 0, () -> {
-            remote.sweep(manifest);
-            return manifest;
+    private CompletionStage<Void> sweep(Term now, Manifest manifest) {
+        return call(shared.deletions(), 0, () -> remote.sweep(manifest)).thenAccept(isDone -> {
+            if (isDone) {
+                now.leader.swept();
+            }
         });
     }
 
@@ -265,12 +267,16 @@ final class Archiver {
         switch (Troubles.cause(error)) {
             case DirectoryFaultException fault -> partition.reader().unreadable(fault);
             case CorruptBatchException damage
-            when failures == 1 -> partition.reader().unreadable(damage);
+            when !hasReportedDamage -> {
+                hasReportedDamage = true;
+                partition.reader().unreadable(damage);
+            }
             default -> {}
         }
     }
 
     private void recovered() {
+        hasReportedDamage = false;
         failures = 0;
         shared.troubles().end(name);
     }

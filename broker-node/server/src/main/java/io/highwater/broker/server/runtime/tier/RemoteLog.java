@@ -10,12 +10,12 @@ import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.store.StoreException;
 import io.netty.buffer.Unpooled;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The objects of one partition.
 ///
@@ -30,9 +30,11 @@ import java.util.stream.Stream;
 ///
 /// @param scratch opens a file for a download
 record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
+    static final int SWEPT_AT_ONCE = 300;
+
     private static final String MANIFEST = "manifest";
     private static final String INDEX = ".chunks";
-    private static final Pattern SEGMENT = Pattern.compile("(.*/\\d{20}-(\\d{1,18}))\\.[^/]*");
+    private static final Pattern SEGMENT = Pattern.compile("(.*/(\\d{20})-(\\d{1,18}))\\.[^/]*");
 
     /// @param version the store's
     record Versioned(Manifest manifest, String version) {}
@@ -43,7 +45,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                         Envelope.open(stored.content())
                                 .map(Manifest::read)
                                 .orElseThrow(() -> new DamagedObjectException(
-                                        "%s in %s is damaged; restore it, or delete it to give up the history"
+                                        "%s in %s is damaged; restore it, or delete its folder to give up the history"
                                                 .formatted(folder + MANIFEST, store))),
                         stored.version()))
                 .orElse(new Versioned(Manifest.NONE, ObjectStore.ABSENT));
@@ -74,19 +76,24 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         return segment;
     }
 
-    /// See [TierStep.Sweep].
-    void sweep(Manifest manifest) {
-        Set<String> named = Stream.concat(manifest.segments().stream(), manifest.abandoned().stream())
-                .map(this::key)
-                .collect(Collectors.toSet());
-        for (String key : store.list(folder)) {
+    /// One portion of a [TierStep.Sweep], so that uploads need not wait for all of it. Returns whether it was the
+    /// last.
+    boolean sweep(Manifest manifest) {
+        Set<String> abandoned = manifest.abandoned().stream().map(this::key).collect(Collectors.toSet());
+        List<String> garbage = store.list(folder, SWEPT_AT_ONCE, key -> {
             Matcher name = SEGMENT.matcher(key);
-            if (name.matches()
-                    && Long.parseLong(name.group(2)) < manifest.revision()
-                    && !named.contains(name.group(1))) {
-                store.delete(key);
+            if (!name.matches() || Long.parseLong(name.group(3)) >= manifest.revision()) {
+                return false;
             }
-        }
+            long offset = Math.max(manifest.startOffset(), Long.parseLong(name.group(2)));
+            return !abandoned.contains(name.group(1))
+                    && manifest.find(offset)
+                            .map(this::key)
+                            .filter(name.group(1)::equals)
+                            .isEmpty();
+        });
+        garbage.forEach(store::delete);
+        return garbage.size() < SWEPT_AT_ONCE;
     }
 
     Prehistory prehistory(RemoteSegment segment) {
