@@ -27,7 +27,7 @@ enum Access {
 
     private static final String ROOT = "root";
     private static final String APPLICATION = "application";
-    private static final Set<String> OPERATORS = Set.of("admin", "operator", "watch");
+    private static final Set<String> OPERATORS = Set.of("admin", "operator", "watch", Tiering.WRITER);
 
     /// For all nodes.
     Map<String, String> properties() {

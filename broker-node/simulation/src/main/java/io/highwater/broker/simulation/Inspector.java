@@ -94,7 +94,7 @@ final class Inspector {
 
     /// What is new below the high watermark is committed, so no reader may ever find anything else there.
     private void compare(SimulatedNode node, Partition partition, long from) {
-        long offset = from;
+        long offset = Math.max(from, partition.log().localStartOffset());
         while (offset < partition.highWatermark()) {
             Optional<FileRecords> chunk = partition.reader().readLocal(offset, CHUNK_BYTES);
             if (chunk.isEmpty()) {

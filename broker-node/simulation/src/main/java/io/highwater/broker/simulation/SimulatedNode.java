@@ -9,6 +9,7 @@ import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.controller.DuplicateNodeException;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.store.ObjectStore;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class SimulatedNode {
     private final SplittableRandom random;
     private SimulatedDisk disk = newDisk();
     private @Nullable Running running;
+    private Optional<ObjectStore> store = Optional.empty();
     private boolean rebooting;
     private boolean getsNewDisk;
     /// While it is, a broker may refuse to start.
@@ -75,6 +78,12 @@ final class SimulatedNode {
         this.properties.put("node.id", Integer.toString(id));
 
         this.properties.put("listeners", "%s://%s:%s".formatted(LISTENER, host(), PORT));
+    }
+
+    /// Before its first start.
+    void use(ObjectStore shared, Map<String, String> settings) {
+        store = Optional.of(shared);
+        properties.putAll(settings);
     }
 
     private SimulatedDisk newDisk() {
@@ -222,7 +231,8 @@ final class SimulatedNode {
                 background,
                 disk,
                 new SimulatedPeers(this, process.shards, simulation),
-                new SeededRandom(random.split()));
+                new SeededRandom(random.split()),
+                store);
         try {
             BrokerNode broker = BrokerNode.open(BrokerConfig.of(properties), world, new MetricRegistry());
             process.broker = broker;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
 /// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
 /// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
-/// Every fifth has [Upkeep], and every seventh a share group.
+/// Every fifth has [Upkeep], every seventh a share group, and every ninth [Tiering].
 ///
 /// Thread-safety: none; a simulation is one thread.
 public final class Simulation {
@@ -55,6 +55,7 @@ public final class Simulation {
     private final Workload workload;
     private final Misfortunes misfortunes;
     private final Optional<Upkeep> upkeep;
+    private final Optional<Tiering> tiering;
     private final Set<Long> producerIds = new HashSet<>();
     private final Settings settings;
     private final Payloads payloads;
@@ -125,6 +126,7 @@ public final class Simulation {
         this.upkeep = settings.hasUpkeep()
                 ? Optional.of(new Upkeep(this, nodes, settings.replicas(), random.split()))
                 : Optional.empty();
+        this.tiering = seed % 9 == 7 ? Optional.of(new Tiering(this, nodes, random.split())) : Optional.empty();
     }
 
     /// Runs a seed to its end.
@@ -173,13 +175,17 @@ public final class Simulation {
     }
 
     private void live() {
-        createTopic(new CreateTopicsRequest.CreatableTopic().name(TOPIC).numPartitions(settings.partitions()));
+        createTopic(new CreateTopicsRequest.CreatableTopic()
+                .name(TOPIC)
+                .numPartitions(settings.partitions())
+                .configs(tiering.map(tiers -> tiers.topicSettings(-1)).orElse(List.of())));
         if (settings.access() != Access.OPEN) {
             settings.access().grant(TOPIC, this, nodes);
             begin(new Stranger(partitions(), this, random.split())::run);
         }
         workload.prepare();
         upkeep.ifPresent(Upkeep::begin);
+        tiering.ifPresent(Tiering::begin);
         workload.begin();
 
         begin(new QuorumWatch(this, random.split())::run);

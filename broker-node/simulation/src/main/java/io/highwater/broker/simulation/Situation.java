@@ -27,5 +27,11 @@ public enum Situation {
     /// A share consumer got a record that had been delivered before.
     RECORD_REDELIVERED,
     /// A dead letter of a share group was read.
-    DEAD_LETTER_READ
+    DEAD_LETTER_READ,
+    /// Records came from the object store.
+    HISTORY_DOWNLOADED,
+    /// A replica set out to begin behind the records in the object store.
+    HISTORY_SKIPPED,
+    /// Retention moved the start of a tiered log.
+    HISTORY_EXPIRED
 }

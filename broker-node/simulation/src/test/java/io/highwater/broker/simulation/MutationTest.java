@@ -95,8 +95,10 @@ class MutationTest {
                         "case FollowerStep.Truncate truncation -> truncate(truncation);",
                         """
                         case FollowerStep.Truncate truncation -> {
-                            follower.appended(Long.MAX_VALUE, log.nextOffset());
-                            yield truncate(truncation);
+                            long end = log.nextOffset();
+                            ErrorCode error = truncate(truncation);
+                            follower.appended(Long.MAX_VALUE, end);
+                            yield error;
                         }\
                         """,
                         20),
@@ -106,7 +108,7 @@ class MutationTest {
                         "change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch,"
                                 + " highWatermark())));",
                         """
-                        deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
+                        upkeep.deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
                         change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
                         """,
                         30),
@@ -198,6 +200,34 @@ class MutationTest {
                         1));
     }
 
+    static Stream<Mutation> mutationsOfTiering() {
+        return Stream.of(
+                new Mutation(
+                        "a follower drops segments that are not in the store",
+                        CORE + "tier/TierFollower.java",
+                        "manifest.safeEnd(log)",
+                        "log.highWatermark()",
+                        7),
+                new Mutation(
+                        "KAFKA-17801: a segment is uploaded before its transactions are decided",
+                        RUNTIME + "tier/LogView.java",
+                        "partition.reader().stableOffset()",
+                        "partition.highWatermark()",
+                        7),
+                new Mutation(
+                        "a deposed leader claims the manifest again",
+                        CORE + "tier/TierLeader.java",
+                        "known.leaderEpoch() > leaderEpoch",
+                        "false",
+                        367),
+                new Mutation(
+                        "KAFKA-15351: after a restart the log starts where its disk does",
+                        LOG + "PartitionLog.java",
+                        "recover(config.tiering().enabled())",
+                        "recover(false)",
+                        25));
+    }
+
     /// Not bugs but alarms, in code that no client can tell to have run.
     static Stream<Mutation> probes() {
         return Stream.of(
@@ -216,13 +246,18 @@ class MutationTest {
     }
 
     static LongStream seeds() {
-        return Stream.of(mutations(), mutationsOfTransactions(), mutationsOfShareGroups(), probes())
+        return Stream.of(
+                        mutations(),
+                        mutationsOfTransactions(),
+                        mutationsOfShareGroups(),
+                        mutationsOfTiering(),
+                        probes())
                 .flatMap(all -> all)
                 .mapToLong(Mutation::seed);
     }
 
     @ParameterizedTest
-    @MethodSource({"mutations", "mutationsOfTransactions", "mutationsOfShareGroups"})
+    @MethodSource({"mutations", "mutationsOfTransactions", "mutationsOfShareGroups", "mutationsOfTiering"})
     void theSimulationFindsTheBug(Mutation mutation) {
         isFound(mutation);
     }

@@ -1,0 +1,75 @@
+package io.highwater.broker.simulation;
+
+import io.highwater.broker.core.tier.Manifest;
+import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.log.segment.SegmentNames;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.netty.buffer.Unpooled;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/// Checks the object store at each change: a deposed leader publishes nothing, what was published is not taken back,
+/// and all that a manifest names is there.
+final class StoreWatch {
+    private static final String MANIFEST = "manifest";
+    private static final int ENVELOPE_BYTES = 6;
+
+    private final Simulation simulation;
+    private final Set<String> keys;
+
+    /// By folder.
+    private final Map<String, Manifest> manifests = new HashMap<>();
+
+    /// @param keys a view of the store
+    StoreWatch(Simulation simulation, Set<String> keys) {
+        this.simulation = simulation;
+        this.keys = keys;
+    }
+
+    void written(String key, byte[] content) {
+        if (!key.endsWith(MANIFEST)) {
+            return;
+        }
+        Manifest now = Manifest.read(Unpooled.wrappedBuffer(content).skipBytes(ENVELOPE_BYTES));
+        Manifest before = Objects.requireNonNullElse(manifests.put(folderOf(key), now), Manifest.NONE);
+        if (now.leaderEpoch() < before.leaderEpoch()) {
+            simulation.fail("the deposed leader of epoch %s has written %s".formatted(now.leaderEpoch(), key), null);
+        }
+        if (now.endOffset() < before.endOffset()
+                || now.startOffset() < before.startOffset()
+                || !now.abandoned().isEmpty()) {
+            simulation.fail("%s went back from %s to %s".formatted(key, before, now), null);
+        }
+        requireObjects(folderOf(key));
+    }
+
+    void deleted(String key) {
+        requireObjects(folderOf(key));
+    }
+
+    Manifest manifestOf(Partition partition) {
+        String folder = "topics/%s-%s/%s/"
+                .formatted(
+                        partition.id().topic(),
+                        partition.topicId(),
+                        partition.id().partition());
+        return manifests.getOrDefault(folder, Manifest.NONE);
+    }
+
+    private void requireObjects(String folder) {
+        for (RemoteSegment segment :
+                manifests.getOrDefault(folder, Manifest.NONE).segments()) {
+            String name = folder + SegmentNames.name(segment.baseOffset(), "-" + segment.revision());
+            if (!keys.containsAll(List.of(name + ".log", name + ".chunks", name + ".prehistory"))) {
+                simulation.fail("%s is published and not in the store".formatted(name), null);
+            }
+        }
+    }
+
+    private static String folderOf(String key) {
+        return key.substring(0, key.lastIndexOf('/') + 1);
+    }
+}
