@@ -366,3 +366,28 @@ tests:
             exp_annotations:
               summary: a listener of payment-service has stopped or cannot start
               look: its /actuator/health, components.listeners
+
+  - name: an object store that is down
+    interval: 1m
+    input_series:
+      - {series: 'highwater_remote_stalled{service="broker-1"}', values: 0x2 3x10}
+      - {series: 'highwater_stalled_parts{service="broker-1"}', values: 0x2 3x10}
+      - {series: 'highwater_remote_read_errors_total{service="broker-1"}', values: 0x5 1x7}
+    alert_rule_test:
+      - {alertname: TieredStorageStalled, eval_time: 4m, exp_alerts: []}
+      - {alertname: TieredHistoryUnreadable, eval_time: 4m, exp_alerts: []}
+      - {alertname: BrokerPartsStalled, eval_time: 8m, exp_alerts: []}
+      - alertname: TieredStorageStalled
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: broker-1}
+            exp_annotations:
+              summary: broker-1 cannot move history to the object store, so its disk fills
+              look: docs/broker/tiered-storage.md, When something fails
+      - alertname: TieredHistoryUnreadable
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: broker-1}
+            exp_annotations:
+              summary: broker-1 could not read history from the object store
+              look: docs/broker/tiered-storage.md, When something fails

@@ -296,7 +296,7 @@ groups:
           look: "docker compose logs {{ $labels.service }}"
 
       - alert: BrokerPartsStalled
-        expr: highwater_stalled_parts > 0
+        expr: highwater_stalled_parts > 0 unless highwater_stalled_parts == highwater_remote_stalled
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -323,6 +323,21 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.subject }} on {{ $labels.service }} expires within 14 days"
           look: "docs/broker/operations.md, A broker is down"
+
+      - alert: TieredStorageStalled
+        expr: highwater_remote_stalled > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.service }} cannot move history to the object store, so its disk fills"
+          look: "docs/broker/tiered-storage.md, When something fails"
+
+      - alert: TieredHistoryUnreadable
+        expr: increase(highwater_remote_read_errors_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} could not read history from the object store"
+          look: "docs/broker/tiered-storage.md, When something fails"
 
       - alert: SlowDisk
         expr: histogram_quantile(0.99, sum by (le) (rate(highwater_log_flush_seconds_bucket[5m]))) > 0.5

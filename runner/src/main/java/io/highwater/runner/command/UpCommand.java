@@ -5,6 +5,7 @@ import io.highwater.runner.platform.Platform;
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.platform.TieredHistory;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -68,6 +69,12 @@ final class UpCommand extends PlatformCommand {
     private boolean connect;
 
     @Option(
+            names = "--tiered",
+            description = "Keeps the order events for ever, in an object store. The data directory stays tiered: see"
+                    + " docs/broker/tiered-storage.md.")
+    private boolean tiered;
+
+    @Option(
             names = "--brokers",
             paramLabel = "N",
             converter = WholeNumber.Brokers.class,
@@ -98,6 +105,9 @@ final class UpCommand extends PlatformCommand {
                 .withBootstrapServers(KafkaCluster.of(bootstrapServers, directory));
         var installation = highwater().installation().withClassArchives(classArchives.areWritten());
         // A platform that runs is refused below, and must stay as it is.
+        if (tiered && directory.runner().isEmpty()) {
+            new TieredHistory(directory).switchOn(ports);
+        }
         if (secure && directory.runner().isEmpty()) {
             directory.folder("run");
             directory.secrets().generatePasswords();

@@ -149,6 +149,7 @@ public final class Platform {
                 if (!startAll(supervisor, startup)) {
                     return 0;
                 }
+                new TieredHistory(directory).apply(ports, startup::say, narrator::say);
                 narrator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
                         .formatted(outcome(), startup.elapsed()));
                 narrator.say(whatToTry());

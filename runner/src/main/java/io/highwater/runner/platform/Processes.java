@@ -151,6 +151,7 @@ final class Processes {
         settings.put("group.consumer.min.session.timeout.ms", 10_000);
         settings.put("group.consumer.heartbeat.interval.ms", 2_000);
         settings.put("group.consumer.min.heartbeat.interval.ms", 2_000);
+        settings.putAll(new TieredHistory(installation.directory()).brokerSettings());
         List<String> brokers = ports.brokers();
         if (brokers.size() > 1) {
             int node = brokers.indexOf(name) + 1;
