@@ -72,6 +72,7 @@ public final class BrokerConfig {
             assumeCluster();
         }
         checkCombinations(problems);
+        checkStoragePlugIn(problems);
     }
 
     /// In a cluster records are safe on several nodes, so a single one need not wait for its disk, and the offsets of
@@ -559,6 +560,18 @@ public final class BrokerConfig {
                         "%s = %s: such topics cannot be created before as many brokers are there; this is the only one"
                                 .formatted(setting.name(), get(setting)));
             }
+        }
+    }
+
+    /// A file that names a plug-in means a store elsewhere, not the default on this node's disk.
+    private void checkStoragePlugIn(List<String> problems) {
+        String key = "remote.log.storage.manager.class.name";
+        if (get(Settings.TIERED_STORAGE)
+                && written(key).isPresent()
+                && get(Settings.S3_BUCKET).isEmpty()
+                && get(Settings.REMOTE_DIRECTORY).isEmpty()) {
+            problems.add(key
+                    + ": this broker loads no plug-ins; set highwater.remote.s3.bucket or highwater.remote.directory");
         }
     }
 }

@@ -39,10 +39,9 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
             require(region.matches("[a-zA-Z0-9-]+"), "highwater.remote.s3.region must be a name such as eu-west-1");
             return Optional.of(new S3Store(bucket(region), signer(region)));
         }
-        boolean hasPlugIn =
-                config.written("remote.log.storage.manager.class.name").isPresent();
+
         require(
-                !directory.isEmpty() || (config.isAlone() && !hasPlugIn),
+                !directory.isEmpty() || config.isAlone(),
                 "remote.log.storage.system.enable needs highwater.remote.s3.bucket, or a highwater.remote.directory"
                         + " that all nodes share");
         return Optional.of(new DirectoryStore(

@@ -51,7 +51,7 @@ final class Archiver {
     private boolean isBusy;
     private boolean hasEnded;
 
-    /// What holds for one leader epoch. A step that ends after it reports to the old term, which nobody asks.
+    /// What holds for one leader epoch. A step that ends after it reports to the old term, without effect.
     private static final class Term {
         final int leaderEpoch;
         final TierLeader leader;

@@ -114,7 +114,7 @@ final class ChunkCache {
         });
     }
 
-    /// Gives back the room of chunks that nobody reads.
+    /// Gives back the room of idle chunks.
     void expire(long nowMs) {
         change(() -> evict(slot -> nowMs - slot.usedMs > IDLE_MS));
     }
