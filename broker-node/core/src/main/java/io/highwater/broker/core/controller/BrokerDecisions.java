@@ -13,6 +13,7 @@ import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
 import io.highwater.broker.protocol.metadata.UnregisterBrokerRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -106,12 +107,20 @@ final class BrokerDecisions {
 
     /// A new process takes the place of one that is gone.
     private List<MetadataRecord> replace(MetadataImage image, BrokerImage former, BrokerRegistrationRequest request) {
-        var changes = isClean(request, former)
-                ? leaderships.leave(image, Set.of(former.id()))
-                : leaderships.leaveUncleanly(image, former.id());
+        var changes = leave(image, former, request);
         var records = new ArrayList<>(changes);
         records.addAll(leaderships.directoriesAreBack(image.apply(changes), former.id()));
         return records;
+    }
+
+    private List<MetadataRecord> leave(MetadataImage image, BrokerImage former, BrokerRegistrationRequest request) {
+        if (isClean(request, former)) {
+            return leaderships.leave(image, Set.of(former.id()));
+        }
+        var hasNewDisks = !former.logDirs().isEmpty() && Collections.disjoint(former.logDirs(), request.logDirs());
+        return hasNewDisks
+                ? leaderships.leaveEmpty(image, former.id())
+                : leaderships.leaveUncleanly(image, former.id());
     }
 
     private static RegisterBrokerRecord record(BrokerRegistrationRequest request) {

@@ -65,6 +65,17 @@ final class Leaderships {
                 });
     }
 
+    /// A broker came back without any of its disks.
+    List<MetadataRecord> leaveEmpty(MetadataImage image, int broker) {
+        return changes(image, partition -> partition.replicas().contains(broker), (partition, change) -> {
+            if (partition.replicas().size() > 1) {
+                change.emptied(broker);
+            } else {
+                change.leave(Set.of(broker));
+            }
+        });
+    }
+
     /// A new process of the broker has all that the last one had, and is in service at once. It goes on leading the
     /// same partitions: in the same epoch where it is the only replica, because no other log can differ; else in a
     /// new epoch. As a follower it must catch up again.

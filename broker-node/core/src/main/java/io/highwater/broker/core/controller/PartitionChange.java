@@ -4,6 +4,7 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class PartitionChange {
 
     private Election election;
     private Set<Integer> lossy = Set.of();
+    private Set<Integer> emptied = Set.of();
     private List<Integer> replicas;
     private List<Integer> isr;
     private List<Integer> elr;
@@ -101,6 +103,12 @@ final class PartitionChange {
     PartitionChange lost(Set<Integer> brokers) {
         lossy = brokers;
         return leave(brokers);
+    }
+
+    /// As [#lost], but nothing is left of this broker's log: it does not count as the last leader either.
+    PartitionChange emptied(int broker) {
+        emptied = Set.of(broker);
+        return lost(emptied);
     }
 
     /// The leader has everything that was committed, or has reported what was lost.
@@ -260,6 +268,11 @@ final class PartitionChange {
         last.add(before.leader());
         last.addAll(before.lastKnownElr());
         last.addAll(before.candidates());
+        if (!emptied.isEmpty()) {
+            // Any log is better than an empty one, to which all others would be cut.
+            last.addAll(before.settledReplicas());
+            last.sort(Comparator.comparing(emptied::contains));
+        }
         return last.stream().filter(replicas::contains).limit(1).toList();
     }
 
