@@ -1,5 +1,6 @@
 package io.highwater.broker.server;
 
+import io.highwater.broker.core.controller.Readiness;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.server.api.Dispatcher;
@@ -282,9 +283,14 @@ public final class Broker implements AutoCloseable {
         new ReplicationGauges(node).register(registry);
         Supplier<Optional<String>> health = () -> Stream.concat(quorum.problem().stream(), gauges.problem().stream())
                 .reduce((one, other) -> one + "; " + other);
+        // Stalls do not count: an object store that is down stalls all nodes at once, and they still serve.
+        Supplier<Optional<String>> readiness = () -> quorum.problem()
+                .or(() -> config.isBroker()
+                        ? Readiness.problem(node.metadata().image(), config.get(Settings.NODE_ID))
+                        : Optional.empty());
         try {
-            statusPage =
-                    keep(new StatusPage(new InetSocketAddress(config.get(Settings.HTTP_HOST), port), registry, health));
+            statusPage = keep(new StatusPage(
+                    new InetSocketAddress(config.get(Settings.HTTP_HOST), port), registry, health, readiness));
         } catch (IOException e) {
             String problem =
                     "cannot serve metrics on %s:%s: %s; choose another port with highwater.http.port, or -1 for none"

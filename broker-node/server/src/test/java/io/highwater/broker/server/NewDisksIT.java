@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// An operator replaces the disks of all voters, guided by `/health`.
+/// An operator replaces the disks of all voters, guided by `/ready`.
 @Tag("full")
 class NewDisksIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -56,6 +56,8 @@ class NewDisksIT {
             cluster.stop(2);
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(page(cluster, 3, "health")).contains("DOWN", "no quorum"));
+            assertThat(page(cluster, 3, "ready")).contains("DOWN", "no quorum");
+            assertThat(page(cluster, 3, "live")).contains("UP");
             assertThat(page(cluster, 3, "metrics")).contains("highwater_quorum_standing{state=\"no_quorum\"} 1");
         }
     }
@@ -65,6 +67,7 @@ class NewDisksIT {
             await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
                 for (int node : NODES) {
                     assertThat(page(cluster, node, "health")).contains("UP");
+                    assertThat(page(cluster, node, "ready")).contains("UP");
                 }
                 var topic = admin.describeTopics(List.of("kept"))
                         .allTopicNames()

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
 import io.highwater.broker.protocol.message.DescribeTopicPartitionsRequest;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which replica may lead when brokers die: never one that may lack committed records, unless the topic allows it.
 class FailOverTest {
@@ -77,6 +81,34 @@ class FailOverTest {
         assertThat(partition().isRecovering()).isTrue();
         assertThat(cluster.alterIsr("orders", 0, order.get(2), order.get(0))).isEqualTo(ErrorCode.NONE);
         assertThat(partition().isRecovering()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void theLastLeaderDoesNotLeadWithAnEmptyDisk(int othersBeforeIt) {
+        var order = partition().replicas();
+        order.forEach(this::die);
+
+        order.subList(0, othersBeforeIt).forEach(other -> comeBack(other, false));
+        register(cluster.registration(order.get(2)).logDirs(List.of(new Uuid(77, 77))));
+        order.subList(othersBeforeIt, 2).forEach(other -> comeBack(other, false));
+
+        assertThat(partition().leader()).isIn(order.get(0), order.get(1));
+        assertThat(partition().isRecovering()).isTrue();
+    }
+
+    @Test
+    void aBrokerIsReadyAgainOnlyWhenItIsInSync() {
+        int follower = partition().replicas().getLast();
+
+        die(follower);
+        assertThat(Readiness.problem(cluster.image, follower)).contains("this broker is fenced or stopping");
+        assertThat(Readiness.problem(cluster.image, partition().leader())).isEmpty();
+        comeBack(follower, true);
+        assertThat(Readiness.problem(cluster.image, follower)).contains("1 replicas are not in sync: [orders-0]");
+        cluster.alterIsr("orders", 0, 1, 2, 3);
+
+        assertThat(Readiness.problem(cluster.image, follower)).isEmpty();
     }
 
     @Test
@@ -225,9 +257,13 @@ class FailOverTest {
 
     /// @param knowsItsEpoch whether the former process ended in order
     private void comeBack(int broker, boolean knowsItsEpoch) {
-        cluster.controller.disconnected(broker, 0);
         var former = cluster.image.brokers().get(broker).epoch();
-        var registration = cluster.registration(broker).previousBrokerEpoch(knowsItsEpoch ? former : -1);
+        register(cluster.registration(broker).previousBrokerEpoch(knowsItsEpoch ? former : -1));
+    }
+
+    private void register(BrokerRegistrationRequest registration) {
+        int broker = registration.brokerId();
+        cluster.controller.disconnected(broker, 0);
         cluster.commit(cluster.controller.registerBroker(cluster.image, registration, cluster.log.size()));
         cluster.commit(cluster.controller.heartbeat(cluster.image, cluster.heartbeat(broker), 0));
     }

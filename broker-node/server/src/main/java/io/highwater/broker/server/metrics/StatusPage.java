@@ -9,8 +9,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/// The small web server of a node: `/metrics` in Prometheus' format and `/health`. Each request has a thread of its
-/// own, so that a client that reads slowly does not delay `/health`. A client that takes too long is cut off.
+/// The small web server of a node: `/metrics` in Prometheus' format, `/health`, and the probes `/ready` and `/live`.
+/// Each request has a thread of its own, so that a client that reads slowly does not delay a probe. A client that
+/// takes too long is cut off.
 public final class StatusPage implements AutoCloseable {
     private static final String OK = "200 OK";
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
@@ -22,6 +23,7 @@ public final class StatusPage implements AutoCloseable {
 
     private final MetricRegistry registry;
     private final Supplier<Optional<String>> problem;
+    private final Supplier<Optional<String>> unready;
     private final Semaphore pages = new Semaphore(PAGES);
     private final PageServer server;
 
@@ -30,18 +32,33 @@ public final class StatusPage implements AutoCloseable {
     /// @param problem why the node is not healthy; empty when it is
     public StatusPage(InetSocketAddress address, MetricRegistry registry, Supplier<Optional<String>> problem)
             throws IOException {
-        this(address, registry, problem, PATIENCE);
+        this(address, registry, problem, problem);
+    }
+
+    /// @param unready why the cluster cannot count on the node; empty when it can
+    public StatusPage(
+            InetSocketAddress address,
+            MetricRegistry registry,
+            Supplier<Optional<String>> problem,
+            Supplier<Optional<String>> unready)
+            throws IOException {
+        this(address, registry, problem, unready, PATIENCE);
     }
 
     /// @param patience how long a client may take to ask and to read the answer
     StatusPage(
-            InetSocketAddress address, MetricRegistry registry, Supplier<Optional<String>> problem, Duration patience)
+            InetSocketAddress address,
+            MetricRegistry registry,
+            Supplier<Optional<String>> problem,
+            Supplier<Optional<String>> unready,
+            Duration patience)
             throws IOException {
         if (address.isUnresolved()) {
             throw new UnknownHostException("the host name is unknown");
         }
         this.registry = registry;
         this.problem = problem;
+        this.unready = unready;
         LongAdder cutOff = registry.counter(
                 "highwater_status_connections_rejected_total", "Connections to this page that were closed by a limit.");
         this.server = new PageServer(address, this::answer, patience, cutOff::increment);
@@ -61,9 +78,13 @@ public final class StatusPage implements AutoCloseable {
         if (path.startsWith("/metrics")) {
             metrics(response);
         } else if (path.startsWith("/health")) {
-            health(response);
+            status(problem.get(), response);
+        } else if (path.startsWith("/ready")) {
+            status(unready.get(), response);
+        } else if (path.startsWith("/live")) {
+            status(Optional.empty(), response);
         } else {
-            response.send("404 Not Found", TEXT, "try /metrics or /health\n");
+            response.send("404 Not Found", TEXT, "try /metrics, /health, /ready or /live\n");
         }
     }
 
@@ -76,8 +97,7 @@ public final class StatusPage implements AutoCloseable {
         }
     }
 
-    private void health(PageServer.Response response) throws IOException {
-        Optional<String> trouble = problem.get();
+    private static void status(Optional<String> trouble, PageServer.Response response) throws IOException {
         String body = trouble.map(text -> "{\"status\":\"DOWN\",\"reason\":\"" + escape(text) + "\"}\n")
                 .orElse("{\"status\":\"UP\"}\n");
         response.send(trouble.isPresent() ? "503 Service Unavailable" : OK, JSON, body);

@@ -76,7 +76,11 @@ class StatusPageTest {
 
     private StatusPage page(Duration patience) throws IOException {
         return new StatusPage(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), registry, Optional::empty, patience);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                registry,
+                Optional::empty,
+                Optional::empty,
+                patience);
     }
 
     private static Socket ask(StatusPage page, String path) throws IOException {
