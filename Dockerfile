@@ -107,6 +107,7 @@ ENTRYPOINT ["java", "@java.options", "-Xmx256m", "-Dorg.slf4j.simpleLogger.log.i
 # Demo, load test and cluster check, for machines that have only Docker.
 FROM runtime AS runner
 COPY --from=build-services /layers/runner/ ./
+COPY --chmod=0755 infrastructure/docker/highwater /usr/local/bin/
 # An empty volume takes its owner from the folder that it is mounted on.
 RUN install --directory --owner=10001 --group=10001 --mode=700 /secrets && cd /secrets \
     && install --directory --owner=10001 --group=10001 --mode=700 broker redis order-service inventory-service \

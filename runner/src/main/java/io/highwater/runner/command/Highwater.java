@@ -43,6 +43,7 @@ import picocli.CommandLine.UseDefaultConverter;
             TryComposeCommand.class,
             PackageCommand.class,
             SecureContainersCommand.class,
+            SecureKubernetesCommand.class,
             HelpCommand.class
         })
 final class Highwater implements Callable<Integer> {

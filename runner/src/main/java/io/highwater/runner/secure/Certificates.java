@@ -15,18 +15,25 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// A certificate authority for this platform alone, and the brokers' certificate. The JDK's `keytool` makes both.
-record Certificates(Secrets secrets) {
+///
+/// @param furtherHosts names of the brokers beside those on this machine and in docker compose
+record Certificates(Secrets secrets, List<String> furtherHosts) {
     /// What clients trust.
     static final String AUTHORITY = "authority.pem";
     /// The brokers' key and chain.
     static final String BROKER = "broker/broker.pem";
 
-    private static final String STORE = "authority.p12";
+    static final String STORE = "authority.p12";
     private static final String ISSUER = "CN=Highwater local authority";
     private static final String NAMES = "dns:localhost,ip:127.0.0.1,dns:broker,dns:broker-1,dns:broker-2,dns:broker-3";
     private static final Duration RENEWAL = Duration.ofDays(365);
+
+    Certificates(Secrets secrets) {
+        this(secrets, List.of());
+    }
 
     /// Issues the certificate when it is missing or in its last year. One of another issuer is left alone.
     void ensure() throws InterruptedException {
@@ -54,8 +61,9 @@ record Certificates(Secrets secrets) {
         if (!secrets.has(STORE)) {
             generate("authority", ISSUER, "-validity 7300 -ext bc:critical=ca:true -ext ku=keyCertSign");
         }
+        String further = furtherHosts.stream().map(",dns:"::concat).collect(Collectors.joining());
         String alias = "broker-" + System.currentTimeMillis();
-        generate(alias, "CN=broker", "-validity 730 -signer authority -ext san=" + NAMES);
+        generate(alias, "CN=broker", "-validity 730 -signer authority -ext san=" + NAMES + further);
         char[] password = secrets.password("authority").toCharArray();
         var store = KeyStore.getInstance(secrets.folder().resolve(STORE).toFile(), password);
         secrets.write(

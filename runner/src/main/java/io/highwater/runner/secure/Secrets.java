@@ -28,7 +28,7 @@ public record Secrets(Path folder) {
     /// The brokers' super user, for the nodes themselves and for the runner's commands.
     static final String ADMIN = "admin";
 
-    private static final String PASSWORDS = "passwords.properties";
+    static final String PASSWORDS = "passwords.properties";
     private static final int PASSWORD_BYTES = 24;
 
     /// Whether the platform was ever started with `--secure`. It stays secured from then on.
@@ -82,6 +82,15 @@ public record Secrets(Path folder) {
             return TextFile.read(folder.resolve(name));
         } catch (IOException e) {
             throw new PlatformException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    byte[] bytes(String name) {
+        Path file = folder.resolve(name);
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new PlatformException("cannot read " + file + ": " + FileFault.reason(file, e), e);
         }
     }
 

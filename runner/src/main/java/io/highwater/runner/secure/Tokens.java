@@ -27,7 +27,7 @@ import java.util.Optional;
 public record Tokens(Secrets secrets) {
     static final String AUDIENCE = "highwater";
 
-    private static final String KEY = "tokens.key";
+    static final String KEY = "tokens.key";
     private static final Duration FOR_A_COMMAND = Duration.ofDays(2);
 
     /// Whether the services of this platform ask for tokens.

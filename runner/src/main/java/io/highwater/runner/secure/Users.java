@@ -26,14 +26,15 @@ public record Users(Secrets secrets) {
         client.put("bootstrap.servers", bootstrapServers);
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS);
         try (var admin = Admin.create(client)) {
-            admin.alterUserScramCredentials(Account.ALL.stream()
-                            .<UserScramCredentialAlteration>map(account -> new UserScramCredentialUpsertion(
-                                    account.process(), scram, secrets.password("kafka." + account.process())))
+            // First, so that a service that is already waiting never logs in without its rights.
+            admin.createAcls(Account.ALL.stream()
+                            .flatMap(account -> account.acls().stream())
                             .toList())
                     .all()
                     .get();
-            admin.createAcls(Account.ALL.stream()
-                            .flatMap(account -> account.acls().stream())
+            admin.alterUserScramCredentials(Account.ALL.stream()
+                            .<UserScramCredentialAlteration>map(account -> new UserScramCredentialUpsertion(
+                                    account.process(), scram, secrets.password("kafka." + account.process())))
                             .toList())
                     .all()
                     .get();

@@ -1,0 +1,46 @@
+package io.highwater.runner.command;
+
+import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.secure.KubernetesApi;
+import io.highwater.runner.secure.KubernetesSecrets;
+import io.highwater.runner.secure.Secrets;
+import io.highwater.runner.secure.Users;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// What `up --secure` does, in a pod: it makes the Secrets, waits for the servers that start with them, and creates
+/// the users there.
+@Command(name = "secure-kubernetes", header = "Secures the platform in this pod's namespace.", hidden = true)
+final class SecureKubernetesCommand extends PlatformCommand {
+    private static final URI API_SERVER = URI.create("https://kubernetes.default.svc");
+    private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    @Option(names = "--external", description = "Apache Kafka and PostgreSQL are your own, and have their users.")
+    private boolean external;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Secrets secrets = highwater().directory().secrets();
+        new KubernetesSecrets(secrets, new KubernetesApi(API_SERVER, SERVICE_ACCOUNT)).ensure(!external);
+        System.out.println("the Secrets are written");
+        return external ? 0 : new Persistence(PATIENCE).ask(() -> createUsers(secrets));
+    }
+
+    private static int createUsers(Secrets secrets) throws InterruptedException {
+        var users = new Users(secrets);
+        try {
+            users.inPostgres("postgres:5432", secrets.password("postgres.postgres"));
+            users.inKafka("broker-1:9092,broker-2:9092,broker-3:9092");
+        } catch (PlatformException e) {
+            System.out.println("waiting: " + e.getMessage());
+            throw e;
+        }
+        System.out.println("the users are created");
+        return 0;
+    }
+}

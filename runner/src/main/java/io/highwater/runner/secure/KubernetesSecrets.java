@@ -1,0 +1,67 @@
+package io.highwater.runner.secure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.platform.Ports;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Keeps a folder of [Secrets] in Kubernetes. The Secret `keys` has what cannot be made again. From it, each process
+/// gets a Secret with its own name and with no more than it needs.
+public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
+    private static final String KEYS = "keys";
+    private static final List<String> KEPT =
+            List.of(Secrets.PASSWORDS, Tokens.KEY, Certificates.STORE, Certificates.AUTHORITY, Certificates.BROKER);
+
+    /// Fills the folder and the Secrets. Repeating it changes no key and no password.
+    ///
+    /// @param isBundled whether the brokers and PostgreSQL are the platform's own
+    /// @throws PlatformException if the platform has lost its keys, or Kubernetes refuses
+    public void ensure(boolean isBundled) throws InterruptedException {
+        restore();
+        secrets.generatePasswords();
+        new Certificates(secrets, List.of("*.%s.svc".formatted(api.namespace()))).ensure();
+        new ProcessSettings(secrets, isBundled ? List.of("CONTAINERS") : List.of()).write(true);
+
+        // First, so that no process starts with a password that is not kept.
+        publish(KEYS, KEPT);
+        publish(Ports.REDIS, List.of(ProcessSettings.REDIS));
+        if (isBundled) {
+            publish("broker", List.of(ProcessSettings.BROKER, Certificates.BROKER));
+            api.write(
+                    Ports.POSTGRES,
+                    Map.of("password", secrets.password("postgres.postgres").getBytes(UTF_8)));
+        }
+        for (Account account : Account.ALL) {
+            if (!account.process().equals(Ports.CONNECT)) {
+                publish(account.process(), List.of(ProcessSettings.of(account.process())));
+            }
+        }
+    }
+
+    private void restore() throws InterruptedException {
+        Map<String, byte[]> kept = api.read(KEYS);
+        if (!kept.containsKey(Secrets.PASSWORDS) && !api.read(Ports.REDIS).isEmpty()) {
+            throw new PlatformException(
+                    "the Secret '%s' with %s is missing, and new passwords would lock the platform out. Restore it from a backup"
+                            .formatted(KEYS, Secrets.PASSWORDS));
+        }
+        for (String file : KEPT) {
+            Optional.ofNullable(kept.get(key(file)))
+                    .ifPresentOrElse(content -> secrets.write(file, content), () -> secrets.remove(file));
+        }
+    }
+
+    private void publish(String secret, List<String> files) throws InterruptedException {
+        api.write(
+                secret,
+                files.stream().filter(secrets::has).collect(Collectors.toMap(KubernetesSecrets::key, secrets::bytes)));
+    }
+
+    private static String key(String file) {
+        return file.substring(file.indexOf('/') + 1);
+    }
+}
