@@ -1,0 +1,8 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources: [postgres.yaml]
+configMapGenerator:
+  - name: postgres-settings
+    files: [postgresql.conf, init.sql]
+labels:
+  - pairs: {app.kubernetes.io/component: postgres}

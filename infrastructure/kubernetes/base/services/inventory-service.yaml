@@ -1,0 +1,44 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: inventory-service}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: inventory-service}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: inventory-service}
+    spec:
+      containers:
+        - name: main
+          image: highwater/inventory-service
+          env:
+            - {name: HIGHWATER_HEAP, value: 96m}
+          resources:
+            requests: {cpu: 50m, memory: 256Mi}
+      volumes:
+        - {name: secrets, secret: {secretName: inventory-service}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: inventory-service}
+spec:
+  selector: {app.kubernetes.io/name: inventory-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: inventory-service-pods}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: inventory-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: inventory-service}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app.kubernetes.io/name: inventory-service}

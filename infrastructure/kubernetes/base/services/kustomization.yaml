@@ -1,0 +1,19 @@
+# Each file has what is special about one service; common.yaml has the rest. Clients call the Service NAME. The console
+# finds the single instances by NAME-pods.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - order-service.yaml
+  - inventory-service.yaml
+  - payment-service.yaml
+  - saga-orchestrator.yaml
+  - notification-service.yaml
+  - notification-dead-letter-worker.yaml
+  - outbox-relay.yaml
+  - order-insights.yaml
+  - console.yaml
+labels:
+  - pairs: {app.kubernetes.io/component: service}
+patches:
+  - path: common.yaml
+    target: {kind: Deployment|StatefulSet}

@@ -1,0 +1,44 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: order-service}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: order-service}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: order-service}
+    spec:
+      containers:
+        - name: main
+          image: highwater/order-service
+          env:
+            - {name: HIGHWATER_HEAP, value: 112m}
+          resources:
+            requests: {cpu: 50m, memory: 256Mi}
+      volumes:
+        - {name: secrets, secret: {secretName: order-service}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: order-service}
+spec:
+  selector: {app.kubernetes.io/name: order-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: order-service-pods}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: order-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: order-service}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app.kubernetes.io/name: order-service}

@@ -1,0 +1,44 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: payment-service}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: payment-service}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: payment-service}
+    spec:
+      containers:
+        - name: main
+          image: highwater/payment-service
+          env:
+            - {name: HIGHWATER_HEAP, value: 96m}
+          resources:
+            requests: {cpu: 50m, memory: 256Mi}
+      volumes:
+        - {name: secrets, secret: {secretName: payment-service}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: payment-service}
+spec:
+  selector: {app.kubernetes.io/name: payment-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: payment-service-pods}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: payment-service}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: payment-service}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app.kubernetes.io/name: payment-service}

@@ -1,0 +1,44 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: saga-orchestrator}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: saga-orchestrator}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: saga-orchestrator}
+    spec:
+      containers:
+        - name: main
+          image: highwater/saga-orchestrator
+          env:
+            - {name: HIGHWATER_HEAP, value: 112m}
+          resources:
+            requests: {cpu: 50m, memory: 256Mi}
+      volumes:
+        - {name: secrets, secret: {secretName: saga-orchestrator}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: saga-orchestrator}
+spec:
+  selector: {app.kubernetes.io/name: saga-orchestrator}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: saga-orchestrator-pods}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: saga-orchestrator}
+  ports: [{name: http, port: 8080}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: saga-orchestrator}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app.kubernetes.io/name: saga-orchestrator}
