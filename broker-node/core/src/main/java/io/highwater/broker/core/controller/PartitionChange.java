@@ -270,6 +270,7 @@ final class PartitionChange {
         last.addAll(before.candidates());
         if (!emptied.isEmpty()) {
             // Any log is better than an empty one, to which all others would be cut.
+            last.addAll(before.elr());
             last.addAll(before.settledReplicas());
             last.sort(Comparator.comparing(emptied::contains));
         }

@@ -98,6 +98,17 @@ class FailOverTest {
     }
 
     @Test
+    void anEligibleReplicaTakesThePlaceOfALeaderWhoseDiskIsReplacedBeforeItIsMissed() {
+        var order = partition().replicas();
+        order.subList(0, 2).forEach(this::die);
+
+        register(cluster.registration(order.get(2)).logDirs(List.of(new Uuid(77, 77))));
+        order.subList(0, 2).forEach(other -> comeBack(other, false));
+
+        assertThat(partition().leader()).isEqualTo(order.get(1));
+    }
+
+    @Test
     void aBrokerIsReadyAgainOnlyWhenItIsInSync() {
         int follower = partition().replicas().getLast();
 
