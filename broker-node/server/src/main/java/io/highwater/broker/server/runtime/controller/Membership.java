@@ -295,7 +295,9 @@ public final class Membership implements AutoCloseable {
 
     private void heard(BrokerHeartbeatResponse answer, boolean isFromOwnController) {
         ErrorCode error = ErrorCode.of(answer.errorCode());
-        if (answer.shouldShutDown() || (leaving && error != ErrorCode.NONE)) {
+        // A controller that has resigned, or is not active yet, has moved no leader. The next one will.
+        boolean isRefused = error != ErrorCode.NONE && error != ErrorCode.NOT_CONTROLLER;
+        if (answer.shouldShutDown() || (leaving && isRefused)) {
             left.complete(null);
             return;
         }

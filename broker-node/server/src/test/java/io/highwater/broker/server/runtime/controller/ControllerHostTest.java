@@ -90,25 +90,48 @@ class ControllerHostTest {
 
     @Test
     void aBrokerInServiceThatIsNotTakenInAgainEnds() {
-        var member = new Membership(
-                shard,
-                host,
-                metadata,
-                new Unwilling(),
-                new BrokerRegistrationRequest().brokerId(1),
-                new Membership.Settings(250, 1_500),
-                List::of);
-        host.start(_ -> CompletableFuture.completedFuture(null));
-        shard.runFor(1_000);
+        var controller = new Unwilling();
+        controller.heartbeat.errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code());
 
-        member.joined(5);
+        memberInService(controller);
         shard.runFor(1_000);
 
         assertThat(host.ended().toCompletableFuture().getNow(null)).hasMessageContaining("UNSUPPORTED_VERSION");
     }
 
-    /// A controller that has forgotten the broker and does not want it back.
+    @Test
+    void aBrokerThatStopsWaitsForTheNextControllerToMoveItsLeaders() {
+        var controller = new Unwilling();
+        controller.heartbeat.errorCode(ErrorCode.NOT_CONTROLLER.code());
+
+        var left = memberInService(controller).leave().toCompletableFuture();
+        shard.runFor(500);
+        assertThat(left).isNotDone();
+        controller.heartbeat.errorCode(ErrorCode.NONE.code()).shouldShutDown(true);
+        shard.runFor(100);
+
+        assertThat(left).isDone();
+    }
+
+    private Membership memberInService(Membership.Decisions controller) {
+        var member = new Membership(
+                shard,
+                host,
+                metadata,
+                controller,
+                new BrokerRegistrationRequest().brokerId(1),
+                new Membership.Settings(250, 1_500),
+                List::of);
+        host.start(_ -> CompletableFuture.completedFuture(null));
+        shard.runFor(1_000);
+        member.joined(5);
+        return member;
+    }
+
+    /// A controller that takes no broker in.
     private static final class Unwilling implements Membership.Decisions {
+        private final BrokerHeartbeatResponse heartbeat = new BrokerHeartbeatResponse();
+
         @Override
         public CompletionStage<BrokerRegistrationResponse> register(BrokerRegistrationRequest request) {
             return CompletableFuture.completedFuture(
@@ -117,8 +140,7 @@ class ControllerHostTest {
 
         @Override
         public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
-            return CompletableFuture.completedFuture(
-                    new BrokerHeartbeatResponse().errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code()));
+            return CompletableFuture.completedFuture(heartbeat);
         }
     }
 
