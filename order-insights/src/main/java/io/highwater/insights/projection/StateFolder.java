@@ -48,10 +48,14 @@ final class StateFolder implements AutoCloseable {
     /// The folder for this version and cluster. Others are left as they are, and named in the log.
     Path on(Uuid cluster) throws IOException {
         Path own = Files.createDirectories(root.resolve(VERSION + "-" + cluster));
-        try (var others = Files.newDirectoryStream(root, folder -> Files.isDirectory(folder) && !folder.equals(own))) {
-            others.forEach(other -> LOG.atWarn()
-                    .addKeyValue("folder", other)
-                    .log("{} is state of another version or cluster, and can be deleted", other));
+        try (var others = Files.newDirectoryStream(root, "v[0-9]*-*")) {
+            for (Path other : others) {
+                if (Files.isDirectory(other) && !other.equals(own)) {
+                    LOG.atWarn()
+                            .addKeyValue("folder", other)
+                            .log("{} is state of another version or cluster, and can be deleted", other);
+                }
+            }
         }
         return own;
     }
