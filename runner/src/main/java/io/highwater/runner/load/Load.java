@@ -96,7 +96,7 @@ public final class Load {
     }
 
     private Round round(int rate, Duration length) throws InterruptedException {
-        out.printf("%n%s orders a second for %s seconds: ", rate, length.toSeconds());
+        out.printf("%n%s a second for %s seconds: ", rate == 1 ? "1 order" : rate + " orders", length.toSeconds());
         out.flush();
         var round = Round.of(rate, length, orders, shop, () -> Consumption.of(platform));
         shipped.addAll(round.placed());

@@ -14,8 +14,10 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A certificate authority for this platform alone, and the brokers' certificate. The JDK's `keytool` makes both.
 ///
@@ -35,7 +37,8 @@ record Certificates(Secrets secrets, List<String> furtherHosts) {
         this(secrets, List.of());
     }
 
-    /// Issues the certificate when it is missing or in its last year. One of another issuer is left alone.
+    /// Issues the certificate when it is missing, in its last year, or lacks a host. One of another issuer is left
+    /// alone.
     void ensure() throws InterruptedException {
         try {
             if (!secrets.has(BROKER) || isDue()) {
@@ -53,8 +56,17 @@ record Certificates(Secrets secrets, List<String> furtherHosts) {
                 .getBytes(UTF_8);
         var certificate = (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(first));
+        boolean endsSoon =
+                certificate.getNotAfter().toInstant().isBefore(Instant.now().plus(RENEWAL));
         return certificate.getIssuerX500Principal().getName().equals(ISSUER)
-                && certificate.getNotAfter().toInstant().isBefore(Instant.now().plus(RENEWAL));
+                && (endsSoon || !hosts(certificate).containsAll(furtherHosts));
+    }
+
+    private static List<String> hosts(X509Certificate certificate) throws GeneralSecurityException {
+        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                .flatMap(Collection::stream)
+                .map(typeAndName -> String.valueOf(typeAndName.get(1)))
+                .toList();
     }
 
     private void issue() throws IOException, GeneralSecurityException, InterruptedException {

@@ -21,9 +21,13 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
     /// @param isBundled whether the brokers and PostgreSQL are the platform's own
     /// @throws PlatformException if the platform has lost its keys, or Kubernetes refuses
     public void ensure(boolean isBundled) throws InterruptedException {
-        restore();
+        Map<String, byte[]> kept = api.read(KEYS);
+        restore(kept);
         secrets.generatePasswords();
         new Certificates(secrets, List.of("*.%s.svc".formatted(api.namespace()))).ensure();
+        if (hasStartedBefore()) {
+            refuseNewKeys(kept);
+        }
         new ProcessSettings(secrets, isBundled ? List.of("CONTAINERS") : List.of()).write(true);
 
         // First, so that no process starts with a password that is not kept.
@@ -42,17 +46,34 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         }
     }
 
-    private void restore() throws InterruptedException {
-        Map<String, byte[]> kept = api.read(KEYS);
-        if (!kept.containsKey(Secrets.PASSWORDS) && !api.read(Ports.REDIS).isEmpty()) {
-            throw new PlatformException(
-                    "the Secret '%s' with %s is missing, and new passwords would lock the platform out. Restore it from a backup"
-                            .formatted(KEYS, Secrets.PASSWORDS));
-        }
+    private void restore(Map<String, byte[]> kept) {
         for (String file : KEPT) {
             Optional.ofNullable(kept.get(key(file)))
                     .ifPresentOrElse(content -> secrets.write(file, content), () -> secrets.remove(file));
         }
+    }
+
+    /// Every platform has a Secret for Redis, and it is the first after `keys`.
+    private boolean hasStartedBefore() throws InterruptedException {
+        return !api.read(Ports.REDIS).isEmpty();
+    }
+
+    /// A new key for tokens is allowed: removing it is the way to void all tokens.
+    private void refuseNewKeys(Map<String, byte[]> kept) {
+        for (String file : List.of(Secrets.PASSWORDS, Certificates.AUTHORITY)) {
+            if (!kept.containsKey(file)) {
+                throw lost(file);
+            }
+        }
+        if (!kept.containsKey(Certificates.STORE) && secrets.has(Certificates.STORE)) {
+            throw lost(Certificates.STORE);
+        }
+    }
+
+    private static PlatformException lost(String file) {
+        return new PlatformException(
+                "the Secret '%s' is missing, or lacks %s. New keys would lock the platform out: restore it from a backup"
+                        .formatted(KEYS, file));
     }
 
     private void publish(String secret, List<String> files) throws InterruptedException {
