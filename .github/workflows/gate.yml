@@ -36,7 +36,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # For MinIO.
+      # For MinIO and Kubernetes.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -41,6 +41,8 @@ spec:
           command: [sleep, infinity]
           envFrom:
             - configMapRef: {name: settings}
+          env:
+            - {name: HIGHWATER_KAFKA_PROPERTIES_FILE, value: /secrets/admin.properties}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
             limits: {memory: 384Mi}

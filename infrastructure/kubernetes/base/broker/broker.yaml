@@ -6,8 +6,10 @@ spec:
   replicas: 3
   ordinals: {start: 1}
   serviceName: broker
-  # No broker gets ready without a second one. An update still replaces one at a time.
+  # No broker gets ready without a second one. An update replaces one at a time, if all are ready at its start.
   podManagementPolicy: Parallel
+  # Time for the clients to connect again, before the next broker stops.
+  minReadySeconds: 10
   selector:
     matchLabels: {app.kubernetes.io/name: broker}
   template:
@@ -23,6 +25,11 @@ spec:
             - weight: 100
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app.kubernetes.io/name: broker}
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
                 labelSelector:
                   matchLabels: {app.kubernetes.io/name: broker}
       containers:
@@ -61,8 +68,9 @@ spec:
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 2
+          # Twice what it uses. On a busy node the request is its share, and all services wait for the brokers.
           resources:
-            requests: {cpu: 50m, memory: 192Mi}
+            requests: {cpu: 200m, memory: 192Mi}
             limits: {memory: 384Mi}
           volumeMounts:
             - {name: data, mountPath: /data}

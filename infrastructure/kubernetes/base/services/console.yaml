@@ -23,7 +23,7 @@ spec:
             - {name: HIGHWATER_CONSOLE_OUTBOX_RELAY, value: "http://outbox-relay-pods:8080"}
             - {name: HIGHWATER_CONSOLE_ORDER_INSIGHTS, value: "http://order-insights-pods:8080"}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 10m, memory: 128Mi}
       volumes:
         - {name: secrets, secret: {secretName: console}}
 ---

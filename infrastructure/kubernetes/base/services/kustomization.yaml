@@ -17,3 +17,7 @@ labels:
 patches:
   - path: common.yaml
     target: {kind: Deployment|StatefulSet}
+  # A relay is of use only when it streams or stands by. Until then, an update must not stop the other one.
+  - target: {kind: StatefulSet, name: outbox-relay}
+    patch: |
+      - {op: replace, path: /spec/template/spec/containers/0/readinessProbe/httpGet/path, value: /actuator/health}

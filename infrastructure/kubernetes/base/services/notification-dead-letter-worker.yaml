@@ -15,7 +15,7 @@ spec:
             - {name: HIGHWATER_HEAP, value: 112m}
             - {name: HIGHWATER_NOTIFICATION_MODE, value: dead-letter-worker}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 30m, memory: 320Mi}
       volumes:
         - {name: secrets, secret: {secretName: notification-dead-letter-worker}}
 ---

@@ -14,7 +14,7 @@ spec:
           env:
             - {name: HIGHWATER_HEAP, value: 128m}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 80m, memory: 320Mi}
       volumes:
         - {name: secrets, secret: {secretName: notification-service}}
 ---

@@ -14,7 +14,7 @@ spec:
           env:
             - {name: HIGHWATER_HEAP, value: 112m}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 50m, memory: 288Mi}
       volumes:
         - {name: secrets, secret: {secretName: order-service}}
 ---

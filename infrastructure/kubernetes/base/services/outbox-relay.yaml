@@ -19,7 +19,7 @@ spec:
             - {name: HIGHWATER_DATA, value: /data}
             - {name: HIGHWATER_RELAY_DATA_DIRECTORY, value: /data}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 100m, memory: 256Mi}
           volumeMounts:
             - {name: data, mountPath: /data}
       volumes:

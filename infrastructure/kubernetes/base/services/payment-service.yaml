@@ -14,7 +14,7 @@ spec:
           env:
             - {name: HIGHWATER_HEAP, value: 96m}
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 40m, memory: 288Mi}
       volumes:
         - {name: secrets, secret: {secretName: payment-service}}
 ---

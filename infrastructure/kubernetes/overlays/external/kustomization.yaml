@@ -20,6 +20,7 @@ patches:
   - target: {kind: Deployment, name: runner}
     patch: |
       - {op: add, path: /spec/template/spec/initContainers/0/command/-, value: --external}
+      - {op: remove, path: /spec/template/spec/containers/0/env}
   - target: {kind: Deployment|StatefulSet, labelSelector: "app.kubernetes.io/component in (service, runner)"}
     patch: |
       - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: kafka-login}}}
