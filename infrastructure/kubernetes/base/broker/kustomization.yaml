@@ -6,3 +6,4 @@ configMapGenerator:
     files: [broker.properties]
 labels:
   - pairs: {app.kubernetes.io/component: broker}
+    includeTemplates: true

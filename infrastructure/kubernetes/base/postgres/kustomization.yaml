@@ -6,3 +6,4 @@ configMapGenerator:
     files: [postgresql.conf, init.sql]
 labels:
   - pairs: {app.kubernetes.io/component: postgres}
+    includeTemplates: true

@@ -6,3 +6,4 @@ configMapGenerator:
     files: [redis.conf]
 labels:
   - pairs: {app.kubernetes.io/component: redis}
+    includeTemplates: true

@@ -14,6 +14,7 @@ resources:
   - console.yaml
 labels:
   - pairs: {app.kubernetes.io/component: service}
+    includeTemplates: true
 patches:
   - path: common.yaml
     target: {kind: Deployment|StatefulSet}
