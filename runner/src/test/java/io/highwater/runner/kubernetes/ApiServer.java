@@ -54,6 +54,8 @@ final class ApiServer implements AutoCloseable {
                 "--advertise-address=127.0.0.1",
                 "--endpoint-reconciler-type=none",
                 "--secure-port=" + port,
+                // The default has room for the Services of only 18 platforms.
+                "--service-cluster-ip-range=198.18.0.0/16",
                 "--cert-dir=.",
                 "--token-auth-file=tokens.csv",
                 "--authorization-mode=RBAC",
