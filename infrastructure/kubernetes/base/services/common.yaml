@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 35
       containers:
         - name: main
-          # No registry has these images under this name. See ../../components/registry.
+          # Whatever a registry has under this name is not ours. See ../../components/registry.
           imagePullPolicy: Never
           envFrom:
             - configMapRef: {name: settings}
