@@ -207,6 +207,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>reserved-ports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>event-contracts</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -31,6 +31,7 @@
     <module>testing/apache-kafka-testing</module>
     <module>testing/highwater-testcontainers</module>
     <module>testing/platform-testing</module>
+    <module>testing/reserved-ports</module>
     <module>testing/test-kit</module>
   </modules>
 

@@ -100,6 +100,11 @@
       <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>reserved-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.spec.version}</version>

@@ -102,6 +102,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>reserved-ports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>broker-server</artifactId>
         <version>${project.version}</version>
       </dependency>

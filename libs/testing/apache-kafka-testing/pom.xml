@@ -119,6 +119,10 @@
   </dependencyManagement>
 
   <dependencies>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>reserved-ports</artifactId>
+    </dependency>
     <!-- For checking whether a node answers. The user of this library chooses the version. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -180,6 +184,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.highwater</excludeGroupIds>
               <outputFile>${project.build.outputDirectory}/io/highwater/testing/kafka/class-path.txt</outputFile>
             </configuration>
           </execution>

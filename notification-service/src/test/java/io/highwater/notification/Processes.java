@@ -14,11 +14,11 @@ import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.Redis;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.TestServer;
+import io.highwater.testing.ports.ReservedPorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.persistence.EntityManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,7 +52,7 @@ final class Processes implements AutoCloseable {
     static final Processes RUNNING = new Processes();
 
     private final TestServer redis;
-    private final int nobody = freePort();
+    private final int nobody = ReservedPorts.take();
     private final ConfigurableApplicationContext worker;
     private final ConfigurableApplicationContext deadLetterWorker;
     private final JsonMapper json;
@@ -250,14 +250,6 @@ final class Processes implements AutoCloseable {
 
     private URI uri(String path) {
         return URI.create("http://localhost:" + worker.getEnvironment().getProperty("local.server.port") + path);
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

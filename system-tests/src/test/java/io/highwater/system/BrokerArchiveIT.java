@@ -2,9 +2,8 @@ package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +21,8 @@ class BrokerArchiveIT {
 
     @Test
     void theScriptsStartUseAndStopIt() throws Exception {
-        var address = "localhost:" + freePort();
-        var controller = "localhost:" + freePort();
+        var address = "localhost:" + ReservedPorts.take();
+        var controller = "localhost:" + ReservedPorts.take();
         var broker = script(
                         "kafka-server-start.sh",
                         "config/server.properties",
@@ -62,11 +61,5 @@ class BrokerArchiveIT {
         var builder = new ProcessBuilder(command).directory(home.toFile()).inheritIO();
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,8 +66,8 @@ class ImagesIT {
                 List.of("-Dspring.context.exit=onRefresh"),
                 "--spring.flyway.enabled=false",
                 "--highwater.schema.mode=none",
-                "--highwater.postgres.port=" + freePort(),
-                "--highwater.bootstrap-servers=127.0.0.1:" + freePort()));
+                "--highwater.postgres.port=" + ReservedPorts.take(),
+                "--highwater.bootstrap-servers=127.0.0.1:" + ReservedPorts.take()));
 
         assertThat(image.missingLibraries()).isEmpty();
         assertThat(image.libraries()).as("the test broker's").noneMatch(name -> name.matches(".*netty.*linux.*"));
@@ -77,8 +76,8 @@ class ImagesIT {
 
     @Test
     void theConnectWorkerBecomesHealthyOnTheBroker() throws Exception {
-        var address = "127.0.0.1:" + freePort();
-        var port = String.valueOf(freePort());
+        var address = "127.0.0.1:" + ReservedPorts.take();
+        var port = String.valueOf(ReservedPorts.take());
         var image = Image.of(work, "connect-worker");
         assertThat(image.missingLibraries()).isEmpty();
         var worker = image.command(List.of());
@@ -107,12 +106,6 @@ class ImagesIT {
                             assertThat(health.openStream()).asString(UTF_8).contains("\"healthy\""));
         } finally {
             processes.forEach(process -> process.destroyForcibly().onExit().join());
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -87,11 +86,8 @@ class ClusterProbeIT {
     }
 
     @Test
-    void nobodyThereIsSaidAtOnceForEachAddress() throws IOException, InterruptedException {
-        int closed;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closed = socket.getLocalPort();
-        }
+    void nobodyThereIsSaidAtOnceForEachAddress() throws InterruptedException {
+        int closed = ReservedPorts.take();
 
         Optional<String> complaint =
                 new ClusterProbe("127.0.0.1:%s, kafka.invalid:9092,nonsense".formatted(closed), Map.of()).complaint();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -29,7 +30,7 @@ final class LocalProviders implements AutoCloseable {
 
     private final JsonMapper json = JsonMapper.builder().build();
     private final List<Taken> taken = new CopyOnWriteArrayList<>();
-    private final int port;
+    private final int port = ReservedPorts.take();
     private volatile Mood mood = Mood.WELL;
     private HttpServer server;
 
@@ -38,8 +39,7 @@ final class LocalProviders implements AutoCloseable {
     record Taken(String id, String address, String text, String report) {}
 
     LocalProviders() {
-        server = listen(0);
-        port = server.getAddress().getPort();
+        server = listen();
     }
 
     URI uri() {
@@ -48,7 +48,7 @@ final class LocalProviders implements AutoCloseable {
 
     void become(Mood next) {
         if (mood == Mood.GONE) {
-            server = listen(port);
+            server = listen();
         }
         mood = next;
         if (next == Mood.GONE) {
@@ -61,9 +61,9 @@ final class LocalProviders implements AutoCloseable {
         return taken;
     }
 
-    private HttpServer listen(int atPort) {
+    private HttpServer listen() {
         try {
-            var listening = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), atPort), 0);
+            var listening = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
             listening.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
             listening.createContext("/token", exchange -> {
                 exchange.getRequestBody().readAllBytes();

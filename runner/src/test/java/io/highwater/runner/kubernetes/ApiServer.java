@@ -3,11 +3,9 @@ package io.highwater.runner.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ApiServer implements AutoCloseable {
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
-    private final int port = freePort();
+    private final int port = ReservedPorts.take();
 
     ApiServer(Path directory) {
         this.directory = directory;
@@ -41,7 +39,7 @@ final class ApiServer implements AutoCloseable {
                 "needs etcd, kube-apiserver and kubectl, such as conda-forge's etcd, kubernetes-server and"
                         + " kubernetes-client");
         writeCredentials();
-        String etcd = "http://127.0.0.1:" + freePort();
+        String etcd = "http://127.0.0.1:" + ReservedPorts.take();
         launch(
                 "etcd",
                 "--listen-client-urls=" + etcd,
@@ -159,14 +157,6 @@ final class ApiServer implements AutoCloseable {
     private static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     static final class Refusal extends IOException {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.Signals;
-import java.net.ServerSocket;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -25,10 +25,7 @@ class PostgresServerIT {
 
     @Test
     void endsThoughAClientKeepsItsConnection() throws Exception {
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = ReservedPorts.take();
         var server = new ProcessBuilder(new PostgresServer(directory, SETTINGS, port).prepare())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())

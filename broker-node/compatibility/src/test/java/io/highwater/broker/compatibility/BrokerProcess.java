@@ -3,7 +3,7 @@ package io.highwater.broker.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.testing.kafka.ReservedPorts;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -25,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The packaged broker as users start it: `java -jar broker-server.jar`. Keeps its port and data over restarts.
 public final class BrokerProcess implements AutoCloseable {
@@ -70,7 +69,7 @@ public final class BrokerProcess implements AutoCloseable {
     /// @param settings by the id of the node; `{port}` in a value is its port
     public static List<BrokerProcess> startCluster(
             Path directory, int nodes, String host, IntFunction<Map<String, String>> settings) throws IOException {
-        List<Integer> ports = Stream.generate(ReservedPorts::take).limit(nodes).toList();
+        List<Integer> ports = ReservedPorts.take(nodes);
         String voters = IntStream.rangeClosed(1, nodes)
                 .mapToObj(id -> "%s@%s:%s".formatted(id, host, ports.get(id - 1)))
                 .collect(Collectors.joining(","));

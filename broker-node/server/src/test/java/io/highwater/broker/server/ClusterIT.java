@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,7 @@ class ClusterIT {
 
     @Test
     void aNodeJoinsASingleOneAndBecomesAVoterAndLeaves() throws ExecutionException, InterruptedException {
-        List<Integer> ports = RunningCluster.freePorts(2);
+        List<Integer> ports = ReservedPorts.take(2);
         try (var first = Broker.start(node(1, ports, Map.of()));
                 var second = Broker.start(
                         node(2, ports, Map.of("controller.quorum.bootstrap.servers", "127.0.0.1:" + ports.get(0))));
@@ -175,7 +176,7 @@ class ClusterIT {
     /// address.
     @Test
     void aVoterThatHasMovedSaysWhereItIs() throws ExecutionException, InterruptedException {
-        List<Integer> ports = RunningCluster.freePorts(3);
+        List<Integer> ports = ReservedPorts.take(3);
         Broker.start(node(1, List.of(ports.getLast()), Map.of())).close();
         try (var first = Broker.start(node(1, ports, Map.of()));
                 var _ = Broker.start(
@@ -245,7 +246,7 @@ class ClusterIT {
 
     @Test
     void controllersOnNodesOfTheirOwnServeBrokersAndTools() throws ExecutionException, InterruptedException {
-        List<Integer> ports = RunningCluster.freePorts(1);
+        List<Integer> ports = ReservedPorts.take(1);
         String voters = "1@127.0.0.1:" + ports.getFirst();
         var controller = Map.of(
                 "process.roles",

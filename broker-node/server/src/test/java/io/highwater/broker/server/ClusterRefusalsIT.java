@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,7 +81,7 @@ class ClusterRefusalsIT {
 
     @Test
     void aNodeWithOtherVotersIsRefused() {
-        int port = RunningCluster.freePorts(1).getFirst();
+        int port = ReservedPorts.take();
         String voters = cluster.voters().replaceFirst("3@127.0.0.1:\\d+", "4@127.0.0.1:" + port);
         var settings = Map.of(
                 "controller.quorum.voters",

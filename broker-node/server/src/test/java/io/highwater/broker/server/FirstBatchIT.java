@@ -14,6 +14,7 @@ import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.testing.ports.ReservedPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class FirstBatchIT {
     @ParameterizedTest
     @ValueSource(shorts = {12, BY_TOPIC_ID})
     void theFirstBatchIsTheFirstInTheLog(short version, @TempDir Path directory) throws Exception {
-        int controllerPort = RunningCluster.freePorts(1).getFirst();
+        int controllerPort = ReservedPorts.take();
         try (var gate = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> forward(gate, controllerPort));
             try (var _ = start(

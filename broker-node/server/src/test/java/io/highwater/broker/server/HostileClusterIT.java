@@ -10,6 +10,7 @@ import io.highwater.broker.protocol.message.ApiVersionsResponse;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.SaslAuthenticateRequest;
 import io.highwater.broker.protocol.message.SaslHandshakeRequest;
+import io.highwater.testing.ports.ReservedPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
@@ -68,7 +69,7 @@ class HostileClusterIT {
     /// For classes, and for the topics that the run creates.
     private static final long MARGIN_BYTES = 12 * 1024 * 1024;
 
-    private final List<Integer> ports = RunningCluster.freePorts(3);
+    private final List<Integer> ports = ReservedPorts.take(3);
     private final int clientPort = ports.get(0);
     private final int controllerPort = ports.get(1);
     private final SplittableRandom random = new SplittableRandom(SEED);

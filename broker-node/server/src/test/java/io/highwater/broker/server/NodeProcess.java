@@ -2,6 +2,7 @@ package io.highwater.broker.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ final class NodeProcess implements AutoCloseable {
 
     private final Path settings;
     private final Path log;
-    private final int httpPort = RunningCluster.freePorts(1).getFirst();
+    private final int httpPort = ReservedPorts.take();
     private Process process;
 
     /// Returns at once.

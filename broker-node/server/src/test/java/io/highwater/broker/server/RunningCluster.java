@@ -3,12 +3,8 @@ package io.highwater.broker.server;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.server.config.BrokerConfig;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,33 +48,11 @@ final class RunningCluster implements AutoCloseable {
         this.disk = disk;
         this.directory = directory;
         this.overrides = overrides;
-        List<Integer> free = freePorts(nodes + 1);
         if (hasOwnController) {
-            ports.put(CONTROLLER, free.getLast());
+            ports.put(CONTROLLER, ReservedPorts.take());
         }
-        IntStream.rangeClosed(1, nodes).forEach(id -> ports.put(id, free.get(id - 1)));
+        IntStream.rangeClosed(1, nodes).forEach(id -> ports.put(id, ReservedPorts.take()));
         start(List.copyOf(ports.keySet()));
-    }
-
-    /// Voters must know each other's ports before they start.
-    static List<Integer> freePorts(int count) {
-        var sockets = new ArrayList<ServerSocket>();
-        try {
-            while (sockets.size() < count) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            for (ServerSocket socket : sockets) {
-                try {
-                    socket.close();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-        }
     }
 
     Map<String, String> settings(int id) {

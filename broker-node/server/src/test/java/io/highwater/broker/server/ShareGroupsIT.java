@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,9 +49,7 @@ class ShareGroupsIT {
         broker = new RunningBroker(
                 directory,
                 Map.of(
-                        "listeners",
-                                "PLAINTEXT://127.0.0.1:"
-                                        + RunningCluster.freePorts(1).getFirst(),
+                        "listeners", "PLAINTEXT://127.0.0.1:" + ReservedPorts.take(),
                         "flush.mode", "page-cache",
                         "group.share.heartbeat.interval.ms", "50",
                         "group.share.assignment.interval.ms", "0",

@@ -15,6 +15,7 @@ import io.highwater.broker.protocol.message.ShareAcknowledgeRequest;
 import io.highwater.broker.protocol.message.ShareAcknowledgeResponse;
 import io.highwater.broker.protocol.message.ShareFetchRequest;
 import io.highwater.broker.protocol.message.ShareFetchResponse;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class ShareLimitsIT {
     private static final int RECORDS = 3_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final int port = RunningCluster.freePorts(1).getFirst();
+    private final int port = ReservedPorts.take();
     private NodeProcess node;
     private Uuid topicId;
 

@@ -5,6 +5,7 @@ import static io.highwater.broker.server.TieredTopic.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.server.store.Minio;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -127,9 +128,7 @@ class TieredClusterIT {
     @Test
     void aSecondClusterIsKeptOutAndAnotherPrefixIsNoEmptyHistory() throws Exception {
         Map<String, String> settings = settings();
-        settings.put(
-                "listeners",
-                "PLAINTEXT://127.0.0.1:" + RunningCluster.freePorts(1).getFirst());
+        settings.put("listeners", "PLAINTEXT://127.0.0.1:" + ReservedPorts.take());
         try (var broker = new RunningBroker(directory.resolve("first"), settings);
                 var topic = new TieredTopic(broker.broker().bootstrapServers(), "events").create(1)) {
             topic.write(50);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.server.store.DirectoryStore;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,9 +46,7 @@ class TieredStorageIT {
         settings.put("highwater.remote.cache.bytes", "3000000");
         settings.put("transaction.state.log.num.partitions", "1");
         settings.put("share.coordinator.state.topic.num.partitions", "1");
-        settings.put(
-                "listeners",
-                "PLAINTEXT://127.0.0.1:" + RunningCluster.freePorts(1).getFirst());
+        settings.put("listeners", "PLAINTEXT://127.0.0.1:" + ReservedPorts.take());
         broker = new RunningBroker(directory, settings);
     }
 

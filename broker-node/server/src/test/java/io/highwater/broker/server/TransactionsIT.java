@@ -7,6 +7,7 @@ import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.InitProducerIdRequest;
 import io.highwater.broker.protocol.message.InitProducerIdResponse;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,7 @@ class TransactionsIT {
         broker = new RunningBroker(
                 directory,
                 Map.of(
-                        "listeners",
-                                "PLAINTEXT://127.0.0.1:"
-                                        + RunningCluster.freePorts(1).getFirst(),
+                        "listeners", "PLAINTEXT://127.0.0.1:" + ReservedPorts.take(),
                         "flush.mode", "page-cache",
                         "transaction.state.log.num.partitions", "2",
                         "highwater.transaction.state.max.bytes", "100000"));

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.SendResult;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.highwater.testing.ports.ReservedPorts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -103,12 +101,8 @@ class SmtpProviderIT {
     }
 
     @Test
-    void aServerThatIsNotThereGotNothing() throws IOException {
-        // Not a FakeMailServer: a closed socket goes on listening until its thread has left accept().
-        var closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        closed.close();
-
-        assertThat(provider(closed.getLocalPort()).send(MESSAGE)).isEqualTo(new SendResult.Retryable("cannot connect"));
+    void aServerThatIsNotThereGotNothing() {
+        assertThat(provider(ReservedPorts.take()).send(MESSAGE)).isEqualTo(new SendResult.Retryable("cannot connect"));
     }
 
     @ParameterizedTest

@@ -1,9 +1,8 @@
 package io.highwater.broker.benchmarks.failover;
 
 import io.highwater.testing.kafka.PublishedJars;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ public final class HighwaterCluster implements Cluster {
         this.java = java;
         this.directory = directory;
         this.settings = settings;
-        this.ports = freePorts(nodes);
+        this.ports = ReservedPorts.take(nodes);
         this.links = isDirect ? null : new Links(ports, node -> processes.containsKey(node) ? pid(node) : -1);
     }
 
@@ -170,19 +169,5 @@ public final class HighwaterCluster implements Cluster {
             throw new IllegalStateException("node %s was never started".formatted(node));
         }
         return process;
-    }
-
-    private static List<Integer> freePorts(int nodes) throws IOException {
-        var held = new ArrayList<ServerSocket>();
-        try {
-            for (int node = 1; node <= nodes; node++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
-        }
     }
 }

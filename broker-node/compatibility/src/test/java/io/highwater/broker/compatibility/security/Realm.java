@@ -3,7 +3,7 @@ package io.highwater.broker.compatibility.security;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.broker.compatibility.Command;
-import io.highwater.testing.kafka.ReservedPorts;
+import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

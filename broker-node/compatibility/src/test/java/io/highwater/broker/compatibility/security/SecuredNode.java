@@ -6,7 +6,7 @@ import io.highwater.broker.compatibility.BrokerProcess;
 import io.highwater.broker.compatibility.RawConnection;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
-import io.highwater.testing.kafka.ReservedPorts;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,9 +2,8 @@ package io.highwater.broker.server.store;
 
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +28,7 @@ public final class Minio implements AutoCloseable {
         Assumptions.assumeTrue(
                 isInstalled || System.getenv("CI") != null, "needs minio, such as conda-forge's minio-server");
         this.directory = directory;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            this.port = socket.getLocalPort();
-        }
+        this.port = ReservedPorts.take();
         // A folder is a bucket.
         Files.createDirectories(directory.resolve("data").resolve(BUCKET));
         start();

@@ -1,12 +1,12 @@
 package io.highwater.testing.kafka;
 
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A cluster of Apache Kafka nodes (KRaft) on this machine's loopback address.
 ///
@@ -104,6 +104,6 @@ public final class ApacheKafka implements AutoCloseable {
                     .boxed()
                     .toList();
         }
-        return Stream.generate(ReservedPorts::take).limit(count).toList();
+        return ReservedPorts.take(count);
     }
 }

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.highwater.testcontainers.NeedsEngine;
 import io.highwater.testcontainers.PackagedBroker;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ class ComposeConnectionIT {
     @Test
     void theApplicationFindsTheBroker() throws Exception {
         assumeTrue(hasCompose(), "needs the package docker-compose");
-        int port = freePort();
+        int port = ReservedPorts.take();
         var file = Files.writeString(
                 folder.resolve("compose.yaml"), FILE.formatted(PackagedBroker.imageName(), port, port));
 
@@ -85,11 +84,5 @@ class ComposeConnectionIT {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start()
                 .waitFor();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports.Binding;
 import io.highwater.testing.TestServer;
+import io.highwater.testing.ports.ReservedPorts;
 import java.time.Duration;
 import java.util.Objects;
 import org.testcontainers.DockerClientFactory;
@@ -33,7 +34,7 @@ final class ContainerServer implements TestServer {
     /// @param ready     passes as soon as it answers, at each start
     static TestServer start(int innerPort, WaitStrategy ready, Supply container) {
         for (int attempt = 1; ; attempt++) {
-            var server = new ContainerServer(container.get(), ready.withStartupTimeout(PATIENCE), FreePort.find());
+            var server = new ContainerServer(container.get(), ready.withStartupTimeout(PATIENCE), ReservedPorts.take());
             try {
                 server.launch(innerPort);
                 return server;

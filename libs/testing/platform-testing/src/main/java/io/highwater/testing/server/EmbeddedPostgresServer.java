@@ -2,6 +2,7 @@ package io.highwater.testing.server;
 
 import io.highwater.testing.ScratchFolder;
 import io.highwater.testing.TestServer;
+import io.highwater.testing.ports.ReservedPorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ public final class EmbeddedPostgresServer implements TestServer {
     private EmbeddedPostgresServer(Path folder, Map<String, String> settings) throws IOException {
         this.folder = folder;
         this.settings = Map.copyOf(settings);
-        this.port = FreePort.find();
+        this.port = ReservedPorts.take();
         this.postgres = launch();
     }
 

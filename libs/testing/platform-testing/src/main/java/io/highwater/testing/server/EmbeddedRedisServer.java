@@ -1,13 +1,14 @@
 package io.highwater.testing.server;
 
 import io.highwater.testing.TestServer;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import redis.embedded.RedisServer;
 
 /// Redis from binaries on the class path.
 public final class EmbeddedRedisServer implements TestServer {
-    private final int port = FreePort.find();
+    private final int port = ReservedPorts.take();
     private RedisServer redis;
 
     private EmbeddedRedisServer() {

@@ -1,4 +1,4 @@
-package io.highwater.testing.kafka;
+package io.highwater.testing.ports;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Ports for servers that start later, or start again. A port found by binding to 0 can meanwhile go to any other
@@ -44,6 +46,11 @@ public final class ReservedPorts {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// As many different ones as asked for, each as by [#take()].
+    public static List<Integer> take(int count) {
+        return Stream.generate(ReservedPorts::take).limit(count).toList();
     }
 
     private static boolean isFree(int port) throws IOException {

@@ -1,0 +1,49 @@
+package io.highwater.testing.ports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReservedPortsTest {
+    /// Where Linux begins with the ports that it hands out; macOS and Windows begin higher.
+    private static final int FIRST_EPHEMERAL = 32_768;
+
+    @Test
+    void portsAreDifferentFreeAndNoneThatTheSystemHandsOut() throws IOException {
+        List<Integer> ports = ReservedPorts.take(5);
+
+        assertThat(ports).hasSize(5).doesNotHaveDuplicates().allMatch(port -> port < FIRST_EPHEMERAL);
+        for (int port : ports) {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        }
+    }
+
+    @Test
+    void anotherJvmGetsNoneOfThemThoughNobodyListens() throws IOException, InterruptedException {
+        List<Integer> ours = ReservedPorts.take(5);
+
+        Process other = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OtherJvm.class.getName())
+                .start();
+        try (var output = other.inputReader()) {
+            assertThat(output.lines().map(Integer::valueOf)).hasSize(20).doesNotContainAnyElementsOf(ours);
+        }
+        assertThat(other.waitFor()).isZero();
+    }
+
+    static final class OtherJvm {
+        private OtherJvm() {}
+
+        static void main() {
+            ReservedPorts.take(20).forEach(System.out::println);
+        }
+    }
+}
