@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.platform.Ports;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,11 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         }
         if (!kept.containsKey(Certificates.STORE) && secrets.has(Certificates.STORE)) {
             throw lost(Certificates.STORE);
+        }
+        // Only the user can issue a certificate again that came from the user's own authority.
+        if (!kept.containsKey(key(Certificates.BROKER))
+                && !Arrays.equals(kept.get(Certificates.AUTHORITY), secrets.bytes(Certificates.AUTHORITY))) {
+            throw lost(key(Certificates.BROKER));
         }
     }
 

@@ -181,6 +181,23 @@ class KubernetesIT {
     }
 
     @Test
+    void anAuthorityOfTheUsersOwnIsNotReplacedWhenItsCertificateIsLost() throws Exception {
+        apply("base", "own", "");
+        secure("own", true);
+        server.kubectl(
+                "--namespace=own",
+                "patch",
+                "secret",
+                "keys",
+                "--patch",
+                "stringData: {authority.pem: another authority}\ndata: {broker.pem: null}");
+        var before = secrets("own");
+
+        assertThatThrownBy(() -> secure("own", true)).hasMessageContaining("lacks broker.pem");
+        assertThat(secrets("own")).isEqualTo(before);
+    }
+
+    @Test
     void keysThatAreRestoredInAnotherNamespaceGetACertificateForIt() throws Exception {
         apply("base", "former", "");
         secure("former", true);
