@@ -83,7 +83,8 @@ public final class Links implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket client = server.accept();
-                Thread.startVirtualThread(() -> connect(client, node, port));
+                // Reading /proc would hold up the carriers of the virtual threads, and with them all other bytes.
+                Thread.ofPlatform().daemon().start(() -> connect(client, node, port));
             } catch (IOException e) {
                 return; // closed: there is no receiver left
             }
@@ -91,13 +92,14 @@ public final class Links implements AutoCloseable {
     }
 
     private void connect(Socket client, int node, int port) {
-        int from = origin(client.getPort());
         try {
-            await(from, node);
+            await(NOBODY, node);
             var target = new Socket();
             target.setTcpNoDelay(true);
             client.setTcpNoDelay(true);
             target.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            // Only now: it is costly, and a dead node is tried many times a second.
+            int from = origin(client);
             Thread.startVirtualThread(() -> copy(client, target, from, node));
             Thread.startVirtualThread(() -> copy(target, client, from, node));
         } catch (IOException e) {
@@ -139,8 +141,8 @@ public final class Links implements AutoCloseable {
 
     // ---- origin of a connection
 
-    private int origin(int port) {
-        OptionalLong inode = inode(port);
+    private int origin(Socket client) {
+        OptionalLong inode = inode(client.getPort(), client.getLocalPort());
         if (inode.isEmpty()) {
             return NOBODY;
         }
@@ -154,15 +156,22 @@ public final class Links implements AutoCloseable {
         return NOBODY;
     }
 
-    /// `/proc/net/tcp`: the second field is the local address and port in hexadecimal, the tenth the inode.
-    private static OptionalLong inode(int port) {
-        String suffix = ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
+    /// `/proc/net/tcp`: the second and third field are the local and the remote address, the tenth is the inode. The
+    /// local port alone does not tell a socket: connections to different servers can share it.
+    private static OptionalLong inode(int localPort, int remotePort) {
+        String local = suffix(localPort);
+        String remote = suffix(remotePort);
         return Stream.of("/proc/net/tcp", "/proc/net/tcp6")
                 .flatMap(Links::lines)
+                .filter(line -> line.contains(local))
                 .map(line -> line.trim().split("\\s+"))
-                .filter(fields -> fields.length > 9 && fields[1].endsWith(suffix))
+                .filter(fields -> fields.length > 9 && fields[1].endsWith(local) && fields[2].endsWith(remote))
                 .mapToLong(fields -> Long.parseLong(fields[9]))
                 .findFirst();
+    }
+
+    private static String suffix(int port) {
+        return ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
     }
 
     private static Stream<String> lines(String file) {
