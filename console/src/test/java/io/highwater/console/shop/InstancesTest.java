@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.highwater.console.access.Operator;
 import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,7 +98,8 @@ class InstancesTest {
         byte[] answer = """
             {"status": "UP", "sources": {"orders": {%s, "lagSeconds": 0, "sent": 0, "restarts": 0}}}
             """.formatted(source).getBytes(StandardCharsets.UTF_8);
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take()), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
                 String path = exchange.getRequestURI().getRawPath();

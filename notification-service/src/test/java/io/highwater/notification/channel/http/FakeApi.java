@@ -2,6 +2,7 @@ package io.highwater.notification.channel.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,7 +23,8 @@ public final class FakeApi implements AutoCloseable {
 
     public FakeApi() {
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server =
+                    HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPorts.take()), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

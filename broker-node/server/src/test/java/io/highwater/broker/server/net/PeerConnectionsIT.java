@@ -24,6 +24,7 @@ import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.PeerUnavailableException;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.testing.ports.ReservedPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
@@ -59,9 +60,12 @@ class PeerConnectionsIT {
     @BeforeEach
     void start(@TempDir Path directory) {
         broker = Broker.start(BrokerConfig.of(Map.of(
-                "listeners", "PLAINTEXT://127.0.0.1:0",
-                "log.dirs", directory.toString(),
-                "highwater.http.port", "-1")));
+                "listeners",
+                "PLAINTEXT://127.0.0.1:" + ReservedPorts.take(),
+                "log.dirs",
+                directory.toString(),
+                "highwater.http.port",
+                "-1")));
         peer = new Peer(0, "localhost", broker.listeners().getFirst().port());
         peers.onDisconnected(disconnected::add);
     }

@@ -10,7 +10,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,37 +23,43 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: any thread.
 public final class ReservedPorts {
     private static final int FIRST = 30_100;
-    private static final int LAST = 32_767;
+    private static final int COUNT = 32_768 - FIRST;
+    private static final Set<Integer> TRIED = new HashSet<>();
 
     private static @Nullable FileChannel locks;
-    private static int next = FIRST;
 
     private ReservedPorts() {}
 
     /// A free port, reserved until this JVM ends.
     ///
     /// @throws IllegalStateException if all are taken
-    public static synchronized int take() {
-        try {
-            if (locks == null) {
-                String name = "highwater-ports-%s.lock".formatted(System.getProperty("user.name"));
-                locks = FileChannel.open(Path.of(System.getProperty("java.io.tmpdir"), name), CREATE, WRITE);
-            }
-            while (next <= LAST) {
-                int port = next++;
-                if (locks.tryLock(port, 1, false) != null && isFree(port)) {
-                    return port;
-                }
-            }
-            throw new IllegalStateException("the ports from %s to %s are all taken".formatted(FIRST, LAST));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public static int take() {
+        // Builds that share a machine or a container engine, but not the lock file, must not all begin at one port.
+        return takeFrom(FIRST + ThreadLocalRandom.current().nextInt(COUNT));
     }
 
     /// As many different ones as asked for, each as by [#take()].
     public static List<Integer> take(int count) {
         return Stream.generate(ReservedPorts::take).limit(count).toList();
+    }
+
+    /// This port, or the next one that can be reserved.
+    static synchronized int takeFrom(int wanted) {
+        try {
+            if (locks == null) {
+                String name = "highwater-ports-%s.lock".formatted(System.getProperty("user.name"));
+                locks = FileChannel.open(Path.of(System.getProperty("java.io.tmpdir"), name), CREATE, WRITE);
+            }
+            for (int skipped = 0; skipped < COUNT; skipped++) {
+                int port = FIRST + (wanted - FIRST + skipped) % COUNT;
+                if (TRIED.add(port) && locks.tryLock(port, 1, false) != null && isFree(port)) {
+                    return port;
+                }
+            }
+            throw new IllegalStateException("the %s ports from %s on are all taken".formatted(COUNT, FIRST));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isFree(int port) throws IOException {

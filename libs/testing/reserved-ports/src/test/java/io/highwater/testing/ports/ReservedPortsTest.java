@@ -24,17 +24,25 @@ class ReservedPortsTest {
     }
 
     @Test
-    void anotherJvmGetsNoneOfThemThoughNobodyListens() throws IOException, InterruptedException {
-        List<Integer> ours = ReservedPorts.take(5);
+    void theSearchGoesOnAtTheFirstPortAfterTheLast() {
+        ReservedPorts.takeFrom(FIRST_EPHEMERAL - 1);
+
+        assertThat(ReservedPorts.takeFrom(FIRST_EPHEMERAL - 1)).isLessThan(FIRST_EPHEMERAL - 1);
+    }
+
+    @Test
+    void anotherJvmDoesNotGetOursThoughNobodyListens() throws IOException, InterruptedException {
+        int ours = ReservedPorts.take();
 
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        OtherJvm.class.getName())
+                        OtherJvm.class.getName(),
+                        String.valueOf(ours))
                 .start();
         try (var output = other.inputReader()) {
-            assertThat(output.lines().map(Integer::valueOf)).hasSize(20).doesNotContainAnyElementsOf(ours);
+            assertThat(output.lines().map(Integer::valueOf)).singleElement().isNotEqualTo(ours);
         }
         assertThat(other.waitFor()).isZero();
     }
@@ -42,8 +50,8 @@ class ReservedPortsTest {
     static final class OtherJvm {
         private OtherJvm() {}
 
-        static void main() {
-            ReservedPorts.take(20).forEach(System.out::println);
+        static void main(String[] arguments) {
+            System.out.println(ReservedPorts.takeFrom(Integer.parseInt(arguments[0])));
         }
     }
 }
