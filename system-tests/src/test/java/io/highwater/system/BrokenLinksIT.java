@@ -72,6 +72,14 @@ class BrokenLinksIT {
         shop.client().setCredit(CUSTOMER, 1_000_000);
     }
 
+    /// A provider whose last calls failed is blamed until a message succeeds, and [ChaosIT] lets SMS fail.
+    @BeforeAll
+    void anSmsSucceeds() throws InterruptedException {
+        String customer = CUSTOMER + "-with-phone";
+        shop.client().choose(customer, Map.of("SMS", Map.of("enabled", true, "address", "+12025550142")));
+        shop.place(customer, "unicorn", 1);
+    }
+
     @BeforeEach
     void nothingIsBlamed() {
         patiently().untilAsserted(() -> {
