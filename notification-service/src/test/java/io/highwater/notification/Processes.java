@@ -52,7 +52,7 @@ final class Processes implements AutoCloseable {
     static final Processes RUNNING = new Processes();
 
     private final TestServer redis;
-    private final int nobody = ReservedPorts.take();
+    private final int closedPort = ReservedPorts.take();
     private final ConfigurableApplicationContext worker;
     private final ConfigurableApplicationContext deadLetterWorker;
     private final JsonMapper json;
@@ -63,7 +63,7 @@ final class Processes implements AutoCloseable {
         TestDatabase.useForServices();
         redis = Redis.start();
         worker = start("worker", redis.port());
-        deadLetterWorker = start("dead-letter-worker", nobody);
+        deadLetterWorker = start("dead-letter-worker", closedPort);
         json = worker.getBean(JsonMapper.class);
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
@@ -72,7 +72,7 @@ final class Processes implements AutoCloseable {
         return new SpringApplicationBuilder(NotificationServiceApplication.class)
                 .run(
                         "--highwater.notification.mode=" + mode,
-                        "--highwater.bootstrap-servers=localhost:" + nobody,
+                        "--highwater.bootstrap-servers=localhost:" + closedPort,
                         "--highwater.redis.host=" + redis.host(),
                         "--highwater.redis.port=" + redisPort,
                         "--highwater.notification.delivery.backoff-base=50ms",

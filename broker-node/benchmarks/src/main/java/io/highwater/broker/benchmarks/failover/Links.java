@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// Thread-safety: safe; every connection has two virtual threads.
 public final class Links implements AutoCloseable {
     private static final int CHUNK = 64 * 1024;
-    private static final int NOBODY = 0;
+    private static final int NO_NODE = 0;
 
     private final IntToLongFunction pids;
     private final List<ServerSocket> servers = new ArrayList<>();
@@ -93,7 +93,7 @@ public final class Links implements AutoCloseable {
 
     private void connect(Socket client, int node, int port) {
         try {
-            await(NOBODY, node);
+            await(NO_NODE, node);
             var target = new Socket();
             target.setTcpNoDelay(true);
             client.setTcpNoDelay(true);
@@ -144,7 +144,7 @@ public final class Links implements AutoCloseable {
     private int origin(Socket client) {
         OptionalLong inode = inode(client.getPort(), client.getLocalPort());
         if (inode.isEmpty()) {
-            return NOBODY;
+            return NO_NODE;
         }
         String socket = "socket:[%s]".formatted(inode.getAsLong());
         for (int node = 1; node <= servers.size(); node++) {
@@ -153,7 +153,7 @@ public final class Links implements AutoCloseable {
                 return node;
             }
         }
-        return NOBODY;
+        return NO_NODE;
     }
 
     /// `/proc/net/tcp`: the second and third field are the local and the remote address, the tenth is the inode. The
