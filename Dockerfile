@@ -40,6 +40,25 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
 COPY infrastructure/docker/extract-layers ./
 RUN bash extract-layers /layers
 
+# Settings are copied into the images. A container's user cannot read a mounted file after a checkout with umask 077,
+# or under SELinux.
+FROM eclipse-temurin:25-jre AS settings
+COPY infrastructure /settings
+RUN chmod -R u=rwX,go=rX /settings
+
+FROM postgres:18 AS postgres
+COPY --from=settings /settings/postgres/postgresql.conf /etc/postgresql/
+COPY --from=settings /settings/postgres/init.sql /docker-entrypoint-initdb.d/
+
+FROM redis:8 AS redis
+COPY --from=settings /settings/redis/redis.conf /usr/local/etc/redis/
+
+FROM prom/prometheus:v3 AS prometheus
+COPY --from=settings /settings/prometheus /etc/prometheus
+
+FROM grafana/grafana:12.2.0 AS grafana
+COPY --from=settings /settings/grafana /etc/grafana
+
 FROM eclipse-temurin:25-jre AS runtime
 RUN groupadd --gid 10001 highwater \
     && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin highwater \
@@ -50,10 +69,12 @@ WORKDIR /application
 # Each program runs once while its image is built. The JVM stores what it learns about the classes in an AOT cache, and
 # containers start with half of the work.
 FROM runtime AS broker
-COPY infrastructure/java/broker.options java.options
+COPY --chmod=0644 infrastructure/java/broker.options java.options
 COPY --from=build-broker /source/broker-node/server/target/broker-server.jar ./
 RUN java @java.options -Xmx128m -XX:AOTCacheOutput=broker-server.aot -Xlog:aot=off,cds=off -jar broker-server.jar --rehearse \
     && ls -l broker-server.aot
+# Read only if it is named as an argument, as docker-compose.yml does.
+COPY --from=settings /settings/docker/broker.properties /etc/highwater/
 USER 10001
 ENV HIGHWATER_HEAP=128m HIGHWATER_DATA=/data
 EXPOSE 9092 9404
@@ -61,7 +82,7 @@ ENTRYPOINT ["start", "broker-server", "--environment"]
 
 FROM runtime AS service
 ARG SERVICE
-COPY infrastructure/java/service.options java.options
+COPY --chmod=0644 infrastructure/java/service.options java.options
 COPY --from=build-services /layers/shared/ ./
 COPY --from=build-services /layers/${SERVICE}/dependencies/ ./
 COPY --from=build-services /layers/${SERVICE}/application/ ./
@@ -75,7 +96,7 @@ EXPOSE 8080
 ENTRYPOINT ["start", "service"]
 
 FROM runtime AS connect-worker
-COPY infrastructure/java/service.options java.options
+COPY --chmod=0644 infrastructure/java/service.options java.options
 COPY --from=build-services /layers/connect-worker/ ./
 USER 10001
 ENV HIGHWATER_HEAP=256m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080
@@ -83,7 +104,7 @@ EXPOSE 8080
 ENTRYPOINT ["start", "connect-worker"]
 
 FROM runtime AS console
-COPY infrastructure/java/console.options java.options
+COPY --chmod=0644 infrastructure/java/console.options java.options
 COPY --from=build-services /layers/console/ ./
 USER 10001
 ENV HIGHWATER_HEAP=128m SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080 \
@@ -98,7 +119,7 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     mvn --batch-mode --quiet dependency:3.11.0:copy -Dartifact=io.zipkin:zipkin-server:3.6.1:jar:slim -DoutputDirectory=.
 
 FROM runtime AS zipkin
-COPY infrastructure/java/service.options java.options
+COPY --chmod=0644 infrastructure/java/service.options java.options
 COPY --from=download-zipkin /zipkin/*.jar zipkin.jar
 USER 10001
 EXPOSE 9411

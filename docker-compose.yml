@@ -7,6 +7,8 @@
 #   with several instances:           see docker-compose.scale.yml
 # ./highwater up runs the same processes without containers. Shared settings are in .env (ports, heap sizes) and in
 # infrastructure/ (options of the JVM, PostgreSQL and Redis). Manual: infrastructure/docker/README.md
+#
+# The images highwater/* are built here. Each has a pull_policy, because that name on Docker Hub is not this project's.
 name: highwater
 
 # Long enough for ten JVMs that start together on two busy cores. The first healthy answer ends the wait.
@@ -40,7 +42,6 @@ x-broker: &broker
   image: highwater/broker
   # All brokers share this name, so a client can connect while one of them is down.
   networks: {default: {aliases: [broker]}}
-  configs: [{source: broker, target: /etc/highwater/broker.properties}]
   environment: {HIGHWATER_HEAP: "${HIGHWATER_HEAP_BROKER}"}
   healthcheck:
     <<: *patience
@@ -120,7 +121,11 @@ x-environment: &environment
 
 services:
   postgres:
-    image: postgres:18
+    image: highwater/postgres
+    build: {context: ., target: postgres}
+    pull_policy: build
+    # Spring Boot otherwise tells the kind of a server by the name of its image.
+    labels: {org.springframework.boot.service-connection: postgres}
     command:
       - postgres
       - -c
@@ -133,10 +138,7 @@ services:
       POSTGRES_PASSWORD: ${HIGHWATER_POSTGRES_PASSWORD:-postgres}
       # initdb's default, of which it otherwise warns. It holds inside the container; all others need a password.
       POSTGRES_INITDB_ARGS: --auth=trust --no-instructions
-    volumes:
-      - postgres:/var/lib/postgresql
-      - ./infrastructure/postgres/postgresql.conf:/etc/postgresql/postgresql.conf:ro
-      - ./infrastructure/postgres/init.sql:/docker-entrypoint-initdb.d/init.sql:ro
+    volumes: ["postgres:/var/lib/postgresql"]
     ports: ["127.0.0.1:${HIGHWATER_PORT_POSTGRES}:5432"]
     healthcheck:
       <<: *patience
@@ -151,7 +153,10 @@ services:
     stop_grace_period: 60s
 
   redis:
-    image: redis:8
+    image: highwater/redis
+    build: {context: ., target: redis}
+    pull_policy: build
+    labels: {org.springframework.boot.service-connection: redis}
     # Redis needs memory overcommit only to save, which it never does here. It has no setting against that warning.
     command:
       - bash
@@ -162,7 +167,7 @@ services:
     # The owner of the secrets.
     user: "10001"
     depends_on: *after-secrets
-    volumes: ["./infrastructure/redis/redis.conf:/usr/local/etc/redis/redis.conf:ro", "secrets-redis:/secrets:ro"]
+    volumes: ["secrets-redis:/secrets:ro"]
     tmpfs: [/data]
     ports: ["127.0.0.1:${HIGHWATER_PORT_REDIS}:6379"]
     healthcheck:
@@ -176,6 +181,7 @@ services:
   broker-1:
     <<: *broker
     build: {context: ., target: broker}
+    pull_policy: build
     command:
       - /etc/highwater/broker.properties
       - --override
@@ -256,6 +262,7 @@ services:
     <<: *service
     image: highwater/console
     build: {context: ., target: console}
+    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONSOLE}
@@ -274,6 +281,7 @@ services:
         all healthy; the console is at http://localhost:${HIGHWATER_PORT_CONSOLE}; to place an order:
         curl localhost:${HIGHWATER_PORT_ORDER_SERVICE}/orders -H 'Content-Type: application/json' -d '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'
         with the profile secure, add: -H "Authorization: Bearer $$(docker compose run --rm demo token)"
+        in PowerShell: Invoke-RestMethod http://localhost:${HIGHWATER_PORT_ORDER_SERVICE}/orders -Method Post -ContentType application/json -Body '{"userId": "alice", "lines": [{"sku": "book", "quantity": 1}]}'
     volumes: ["secrets-console:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_CONSOLE}:8080"]
 
@@ -281,6 +289,7 @@ services:
     <<: *service
     image: highwater/order-service
     build: {context: ., target: service, args: {SERVICE: order-service}}
+    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_ORDER_SERVICE}"}
     volumes: ["secrets-order-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_ORDER_SERVICE}:8080"]
@@ -289,6 +298,7 @@ services:
     <<: *service
     image: highwater/inventory-service
     build: {context: ., target: service, args: {SERVICE: inventory-service}}
+    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_INVENTORY_SERVICE}"}
     volumes: ["secrets-inventory-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_INVENTORY_SERVICE}:8080"]
@@ -297,6 +307,7 @@ services:
     <<: *service
     image: highwater/payment-service
     build: {context: ., target: service, args: {SERVICE: payment-service}}
+    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_PAYMENT_SERVICE}"}
     volumes: ["secrets-payment-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_PAYMENT_SERVICE}:8080"]
@@ -305,6 +316,7 @@ services:
     <<: *service
     image: highwater/saga-orchestrator
     build: {context: ., target: service, args: {SERVICE: saga-orchestrator}}
+    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_SAGA_ORCHESTRATOR}"}
     volumes: ["secrets-saga-orchestrator:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_SAGA_ORCHESTRATOR}:8080"]
@@ -313,6 +325,7 @@ services:
     <<: *service
     image: highwater/notification-service
     build: {context: ., target: service, args: {SERVICE: notification-service}}
+    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_NOTIFICATION_SERVICE}"}
     depends_on:
       <<: *after-infrastructure
@@ -324,6 +337,7 @@ services:
     <<: *service
     # The same program in another mode.
     image: highwater/notification-service
+    pull_policy: never
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_NOTIFICATION_DEAD_LETTER_WORKER}
@@ -335,6 +349,7 @@ services:
     <<: *service
     image: highwater/outbox-relay
     build: {context: ., target: service, args: {SERVICE: outbox-relay}}
+    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_OUTBOX_RELAY}
@@ -348,6 +363,7 @@ services:
     <<: *service
     image: highwater/order-insights
     build: {context: ., target: service, args: {SERVICE: order-insights}}
+    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_ORDER_INSIGHTS}
@@ -361,6 +377,7 @@ services:
     profiles: [connect]
     image: highwater/connect-worker
     build: {context: ., target: connect-worker}
+    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONNECT_WORKER}
@@ -378,11 +395,11 @@ services:
   prometheus:
     <<: *confined
     profiles: [observability, kafka-observability]
-    image: prom/prometheus:v3
+    image: highwater/prometheus
+    build: {context: ., target: prometheus}
+    pull_policy: build
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=7d]
-    volumes:
-      - ./infrastructure/prometheus:/etc/prometheus:ro
-      - prometheus:/prometheus
+    volumes: ["prometheus:/prometheus"]
     ports: ["127.0.0.1:${HIGHWATER_PORT_PROMETHEUS}:9090"]
     healthcheck:
       <<: *patience
@@ -393,7 +410,9 @@ services:
   grafana:
     <<: *confined
     profiles: [observability, kafka-observability]
-    image: grafana/grafana:12.2.0
+    image: highwater/grafana
+    build: {context: ., target: grafana}
+    pull_policy: build
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
@@ -401,10 +420,7 @@ services:
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/platform.json
     depends_on:
       prometheus: {condition: service_healthy}
-    volumes:
-      - ./infrastructure/grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./infrastructure/grafana/dashboards:/etc/grafana/dashboards:ro
-      - grafana:/var/lib/grafana
+    volumes: ["grafana:/var/lib/grafana"]
     ports: ["127.0.0.1:${HIGHWATER_PORT_GRAFANA}:3000"]
     healthcheck:
       <<: *patience
@@ -417,6 +433,7 @@ services:
     profiles: [observability, kafka-observability]
     image: highwater/zipkin
     build: {context: ., target: zipkin}
+    pull_policy: build
     # A plain `zipkin` might also be found in the network around the machine.
     networks: {default: {aliases: [zipkin.highwater.internal]}}
     environment: {MEM_MAX_SPANS: "50000"}
@@ -431,6 +448,7 @@ services:
     profiles: [secure]
     image: highwater/runner
     build: {context: ., target: runner}
+    pull_policy: build
     command: [secure-containers, --data, /]
     network_mode: none
     cap_drop: [ALL]
@@ -470,6 +488,8 @@ services:
     profiles: [demo]
     image: highwater/runner
     build: {context: ., target: runner}
+    # Built only if it is missing: the lines of a build would be part of `$(docker compose run --rm demo token)`.
+    pull_policy: never
     entrypoint: [java, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -Xmx96m, -jar, runner.jar, --data, /, --url, "http://{service}:8080"]
     command: [demo]
     volumes: ["secrets:/secrets:ro", "secrets-order-service:/secrets/order-service:ro"]
@@ -500,6 +520,3 @@ volumes:
   secrets-outbox-relay:
   secrets-order-insights:
   secrets-connect-worker:
-
-configs:
-  broker: {file: ./infrastructure/docker/broker.properties}

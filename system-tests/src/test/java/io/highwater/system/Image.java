@@ -19,7 +19,7 @@ record Image(Path folder, String jar) {
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     /// One source, and a target in the working directory.
-    private static final Pattern COPY = Pattern.compile("COPY (?:--from=\\S+ )?(\\S+) ([^/ ]\\S*)");
+    private static final Pattern COPY = Pattern.compile("COPY (?:--\\S+ )*(\\S+) ([^/ ]\\S*)");
 
     /// Does what the build stage does after Maven.
     static void extractLayers(Path work) throws IOException, InterruptedException {

@@ -38,7 +38,7 @@ class ManifestsTest {
     /// The platform's own programs that compose starts without a profile.
     static Stream<String> services() {
         return COMPOSE.propertyStream()
-                .filter(service -> service.getValue().path("image").asString().startsWith("highwater/"))
+                .filter(service -> !List.of("postgres", "redis").contains(service.getKey()))
                 .filter(service -> !service.getValue().has("profiles"))
                 .map(Map.Entry::getKey);
     }
@@ -83,11 +83,16 @@ class ManifestsTest {
                 .isEqualTo(COMPOSE.path(service).path("mem_limit").asString());
     }
 
+    @Test
+    void theBrokersHaveTheSameImage() {
+        assertThat(container("broker/broker.yaml").path("image")).isEqualTo(COMPOSE.at("/broker-1/image"));
+    }
+
     @ParameterizedTest
-    @CsvSource({"broker/broker.yaml, broker-1", "redis/redis.yaml, redis", "postgres/postgres.yaml, postgres"})
-    void aServerHasTheSameImage(String file, String service) {
-        assertThat(container(file).path("image"))
-                .isEqualTo(COMPOSE.path(service).path("image"));
+    @CsvSource({"redis/redis.yaml, redis", "postgres/postgres.yaml, postgres"})
+    void aServerHasTheImageThatComposeBuildsOn(String file, String stage) {
+        assertThat(read(CHECKOUT.resolve("Dockerfile")).lines())
+                .contains("FROM %s AS %s".formatted(container(file).path("image").asString(), stage));
     }
 
     @Test

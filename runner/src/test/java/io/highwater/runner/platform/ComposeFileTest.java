@@ -82,6 +82,37 @@ class ComposeFileTest {
                         .toList()));
     }
 
+    @Test
+    void thePlatformsOwnImagesAreBuiltAndNeverPulled() {
+        var built = services.values().stream()
+                .filter(service -> service.containsKey("build"))
+                .map(service -> service.get("image"))
+                .toList();
+
+        assertThat(services.values())
+                .filteredOn(service -> service.get("image").toString().startsWith("highwater/"))
+                .isNotEmpty()
+                .allSatisfy(service -> {
+                    assertThat(service.get("image")).isIn(built);
+                    assertThat(service.get("pull_policy")).isIn("build", "never");
+                });
+    }
+
+    /// Whether a container may read it would depend on the umask of the checkout, and on SELinux.
+    @Test
+    void noFileOfTheCheckoutIsMounted() {
+        assertThat(file.lines()).noneMatch(line -> line.matches("[^#]*\\./.*"));
+    }
+
+    @Test
+    void noFileOfAnImageKeepsTheModeOfTheCheckout() throws IOException {
+        assertThat(Files.readAllLines(CHECKOUT.resolve("Dockerfile")).stream()
+                        .dropWhile(line -> !line.endsWith(" AS postgres"))
+                        .filter(line -> line.startsWith("COPY ")))
+                .isNotEmpty()
+                .allMatch(line -> line.matches("COPY --(from|chmod)=.*"));
+    }
+
     /// The runner gives the mode as an argument.
     private static List<String> withoutModes(TreeSet<String> names) {
         return names.stream().filter(name -> !name.endsWith("_MODE")).toList();

@@ -115,7 +115,7 @@ public final class Archives {
         }
         for (var line : Files.readAllLines(root.resolve("build/archives/kafka-tools.txt"))) {
             var tool = line.split(" +");
-            home.folder("bin").writeProgram(tool[0] + ".sh", """
+            home.folder("bin").write(tool[0] + ".sh", """
                 #!/bin/sh
                 exec "$(dirname "$0")/kafka-run-class.sh" %s "$@"
                 """.formatted(tool[1]));

@@ -31,7 +31,7 @@ record Folder(Path path) {
         Files.createDirectories(path);
     }
 
-    /// A file or a whole folder, under its own name. What is executable stays so.
+    /// A file or a whole folder, under its own name.
     void copy(Path source) throws IOException {
         if (Files.isDirectory(source)) {
             folder(source.getFileName()).copyAll(source);
@@ -53,9 +53,8 @@ record Folder(Path path) {
         }
     }
 
-    void writeProgram(String name, String text) throws IOException {
-        Files.setPosixFilePermissions(
-                Files.writeString(path.resolve(name), text), PosixFilePermissions.fromString("rwxr-xr-x"));
+    void write(String name, String text) throws IOException {
+        Files.writeString(path.resolve(name), text);
     }
 
     List<Path> jars() throws IOException {
@@ -66,6 +65,7 @@ record Folder(Path path) {
 
     /// Puts it into an archive beside it.
     void pack(String suffix) throws IOException, InterruptedException {
+        setPermissions();
         Command.run(
                 "tar",
                 "-czf",
@@ -73,5 +73,21 @@ record Folder(Path path) {
                 "-C",
                 path.resolveSibling(".").normalize().toString(),
                 path.getFileName().toString());
+    }
+
+    /// Not those of the checkout, which may have lost its run bits or be closed to other users.
+    private void setPermissions() throws IOException {
+        try (var files = Files.walk(path)) {
+            for (var file : files.toList()) {
+                var permissions = Files.isDirectory(file) || isScript(file) ? "rwxr-xr-x" : "rw-r--r--";
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+            }
+        }
+    }
+
+    private static boolean isScript(Path file) throws IOException {
+        try (var content = Files.newInputStream(file)) {
+            return content.read() == '#' && content.read() == '!';
+        }
     }
 }

@@ -10,6 +10,7 @@ public final class PackagedBroker {
     static final String BASE_IMAGE = "eclipse-temurin:25-jre";
 
     private static final int EXECUTABLE = 0755;
+    private static final int READABLE = 0644;
     private static final String NAME = image();
 
     private PackagedBroker() {}
@@ -35,8 +36,8 @@ public final class PackagedBroker {
                 .withFileFromPath(
                         "Dockerfile",
                         repository.resolve("libs/testing/highwater-testcontainers/src/test/docker/Dockerfile"))
-                .withFileFromPath("broker-server.jar", jar)
-                .withFileFromPath("java.options", repository.resolve("infrastructure/java/broker.options"))
+                .withFileFromPath("broker-server.jar", jar, READABLE)
+                .withFileFromPath("java.options", repository.resolve("infrastructure/java/broker.options"), READABLE)
                 .withFileFromPath("bin/start", docker.resolve("start"), EXECUTABLE)
                 .withFileFromPath("bin/is-healthy", docker.resolve("is-healthy"), EXECUTABLE)
                 .get();
