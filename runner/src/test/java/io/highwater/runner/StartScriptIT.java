@@ -1,0 +1,80 @@
+package io.highwater.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `./highwater` without its run bit and in a path with a space. Maven and the JDKs are stand-ins.
+class StartScriptIT {
+    private Path home = Path.of("");
+
+    @BeforeEach
+    void install(@TempDir Path folder) throws IOException {
+        home = Files.createDirectory(folder.toRealPath().resolve("my home"));
+        Files.writeString(home.resolve("highwater"), Files.readString(Path.of("../highwater")));
+        program("bin/mvn", "echo \"Maven runs on $JAVA_HOME.\"; exit 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_HOME", "JDK_25_HOME", "JAVA25_HOME", "JAVA_HOME_25_ARM64"})
+    void mavenGetsTheJdkThatAVariableNames(String variable) throws Exception {
+        Path jdk = java("jdk", "25.0.1", "javac");
+
+        assertThat(up(Map.of(variable, jdk.toString()))).contains("Maven runs on " + jdk + ".");
+    }
+
+    @Test
+    void theFolderOfAMacOsBundleIsEnough() throws Exception {
+        Path jdk = java("bundle/Contents/Home", "25", "javac");
+
+        assertThat(up(Map.of("JAVA_HOME", home.resolve("bundle").toString()))).contains("Maven runs on " + jdk + ".");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21.0.9, javac", "25.0.1, keytool"})
+    void aJdkBehindAVersionManagerReplacesAnOlderOneOrARuntime(String version, String tool) throws Exception {
+        Path unfit = java("unfit", version, tool);
+        Path jdk = java("managed", "25.0.1", "javac");
+        program("bin/java", "echo '    java.home = %s' >&2".formatted(jdk));
+
+        assertThat(up(Map.of("JAVA_HOME", unfit.toString()))).contains("Maven runs on " + jdk + ".");
+    }
+
+    private Path java(String name, String version, String tool) throws IOException {
+        program(name + "/bin/java", "");
+        program(name + "/bin/" + tool, "");
+        Files.writeString(home.resolve(name + "/release"), "JAVA_VERSION=\"%s\"\n".formatted(version));
+        return home.resolve(name);
+    }
+
+    private void program(String name, String script) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "#!/bin/sh\n" + script);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private String up(Map<String, String> variables) throws IOException, InterruptedException {
+        Path output = home.resolve("output");
+        var script = new ProcessBuilder("bash", home.resolve("highwater").toString(), "up")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        script.environment().clear();
+        script.environment().put("HOME", home.toString());
+        script.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
+        script.environment().putAll(variables);
+        assertThat(script.start().waitFor(2, TimeUnit.MINUTES)).isTrue();
+        return Files.readString(output);
+    }
+}
