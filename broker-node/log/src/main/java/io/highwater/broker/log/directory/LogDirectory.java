@@ -267,6 +267,20 @@ public final class LogDirectory implements AutoCloseable {
         return true;
     }
 
+    /// To be called before [#create]. A file system that ignores case, as that of macOS does, would give `Orders-0` the
+    /// folder of `orders-0`.
+    ///
+    /// @throws IllegalStateException if the partition's folder would be that of another one
+    public void requireOwnFolder(TopicPartition partition) {
+        var name = partition.toString();
+        if (disk.exists(path.resolve(name))
+                && disk.list(path).stream().noneMatch(entry -> entry.name().equals(name))) {
+            throw new IllegalStateException(
+                    "the file system of %s ignores case, so %s would share the folder of another topic; delete the topic %s, and choose another name"
+                            .formatted(path, name, partition.topic()));
+        }
+    }
+
     /// Creates the folder of a new partition; not durable before [#force]. The checkpoints know partitions only by
     /// name. So entries of an older partition with this name are removed first: a start offset beyond the new log's
     /// end would make recovery drop the new log.

@@ -245,6 +245,10 @@ public final class Storage implements AutoCloseable {
                         partition, directories.failed().keySet());
             }
             LogDirectory directory = known.orElseGet(() -> placements.choose(partition));
+            if (known.isEmpty()) {
+                // Before it is placed: deleting its topic must not take the other's folder.
+                directory.requireOwnFolder(partition);
+            }
             placements.put(partition, directory, topicId);
             return hosted == null
                     ? create(partition, topicId, directory, isNew)

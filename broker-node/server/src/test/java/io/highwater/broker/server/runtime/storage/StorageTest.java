@@ -92,6 +92,25 @@ class StorageTest {
         }
     }
 
+    @Test
+    void aDiskThatIgnoresCaseDoesNotGiveOneFolderToTwoTopics() {
+        var twin = new TopicPartition("Orders", 0);
+        var disk = new ForwardingDisk(new SystemDisk()) {
+            @Override
+            public boolean exists(Path path) {
+                return super.exists(path.endsWith(twin.toString()) ? path.resolveSibling(ID.toString()) : path);
+            }
+        };
+        try (Storage storage = open(disk)) {
+            create(storage, 1);
+            storage.prefer(twin, storage.pathOf(ID).orElseThrow());
+
+            assertThatThrownBy(() -> storage.openLog(twin, new Uuid(7, 2), LogConfig.defaults(), 0, true))
+                    .hasMessageContaining("ignores case");
+            assertThat(storage.pathOf(twin)).isEmpty();
+        }
+    }
+
     private Storage open(Disk disk) {
         List<Path> directories = List.of(folder.resolve("one"), folder.resolve("two"), folder.resolve("three"));
         return Storage.open(
