@@ -30,17 +30,16 @@ public final class FileFault {
             case NoSuchFileException ignored when isItself -> "it is not there any more";
             case NoSuchFileException ignored when Files.isDirectory(nearest) -> "there is no such file";
             case FileSystemException refused
-            when isFileForFolder(refused, nearest) -> what + " is a file, not a folder";
+            when !Files.isDirectory(nearest) && (!isItself || wantedFolder(refused)) ->
+                what + " is a file, not a folder";
             case FileSystemException refused when refused.getReason() != null -> refused.getReason();
             default -> fault.getMessage() == null ? fault.toString() : fault.getMessage();
         };
     }
 
-    private static boolean isFileForFolder(FileSystemException fault, Path nearest) {
-        var mayBe = fault instanceof FileAlreadyExistsException
-                || fault instanceof NotDirectoryException
-                || fault instanceof NoSuchFileException;
-        return (mayBe && !Files.isDirectory(nearest)) || "Not a directory".equals(fault.getReason());
+    /// By its type, because the system's words are in the user's language.
+    private static boolean wantedFolder(FileSystemException fault) {
+        return fault instanceof FileAlreadyExistsException || fault instanceof NotDirectoryException;
     }
 
     /// The path itself, or the innermost folder above it that is there.

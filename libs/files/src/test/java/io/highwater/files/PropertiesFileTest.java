@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -67,13 +68,19 @@ class PropertiesFileTest {
                 .hasMessageContaining("write a backslash as \\\\");
     }
 
+    @Test
+    void aFolderIsNamedWithTheWordsOfTheSystem() {
+        String words = catchIOException(() -> Files.readAllBytes(folder)).getMessage();
+
+        assertThatThrownBy(() -> PropertiesFile.read(folder)).hasMessage("cannot read %s: %s", folder, words);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "missing.properties | there is no such file",
                 "no/folder/a.properties | there is no such file",
-                ". | Is a directory",
                 "file/a.properties | file is a file, not a folder",
                 "link.properties | it is a link to nowhere, which is not there"
             })

@@ -16,6 +16,7 @@ import io.highwater.broker.server.metrics.MBeans;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.metrics.StatusPage;
+import io.highwater.broker.server.net.BindFault;
 import io.highwater.broker.server.net.ColdReads;
 import io.highwater.broker.server.net.Listeners;
 import io.highwater.broker.server.net.PeerConnections;
@@ -288,13 +289,16 @@ public final class Broker implements AutoCloseable {
                 .or(() -> config.isBroker()
                         ? Readiness.problem(node.metadata().image(), config.get(Settings.NODE_ID))
                         : Optional.empty());
+        var address = new InetSocketAddress(config.get(Settings.HTTP_HOST), port);
         try {
-            statusPage = keep(new StatusPage(
-                    new InetSocketAddress(config.get(Settings.HTTP_HOST), port), registry, health, readiness));
+            statusPage = keep(new StatusPage(address, registry, health, readiness));
         } catch (IOException e) {
             String problem =
                     "cannot serve metrics on %s:%s: %s; choose another port with highwater.http.port, or -1 for none"
-                            .formatted(config.get(Settings.HTTP_HOST), port, e.getMessage());
+                            .formatted(
+                                    config.get(Settings.HTTP_HOST),
+                                    port,
+                                    BindFault.of(address, e).reason(address, e));
             if (config.written(Settings.HTTP_PORT.name()).isPresent()) {
                 throw new UncheckedIOException(problem, e);
             }

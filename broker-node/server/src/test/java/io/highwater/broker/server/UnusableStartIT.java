@@ -1,6 +1,7 @@
 package io.highwater.broker.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.highwater.broker.server.cli.CommandLine;
 import io.highwater.broker.server.config.BrokerConfig;
@@ -47,6 +48,9 @@ class UnusableStartIT {
 
     static Stream<Case> cases() {
         var data = List.of("log.dirs=@/data");
+        // In the language of this system.
+        String isADirectory =
+                catchIOException(() -> Files.readAllBytes(Path.of("."))).getMessage();
         return Stream.of(
                 new Case(
                         "a file where the folder should be",
@@ -67,12 +71,12 @@ class UnusableStartIT {
                         "a folder where the lock should be",
                         folder -> Files.createDirectories(folder.resolve("data/.lock")),
                         data,
-                        List.of("@/data/.lock", "Is a directory", "log.dirs")),
+                        List.of("@/data/.lock", isADirectory, "log.dirs")),
                 new Case(
                         "a folder where the identity should be",
                         folder -> Files.createDirectories(folder.resolve("data/meta.properties")),
                         data,
-                        List.of("@/data/meta.properties", "Is a directory", "log.dirs")),
+                        List.of("@/data/meta.properties", isADirectory, "log.dirs")),
                 new Case(
                         "an identity that nobody can read",
                         folder -> {

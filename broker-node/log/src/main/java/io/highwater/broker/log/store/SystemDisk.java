@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -20,7 +19,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// The operating system's file system.
 ///
@@ -247,20 +245,9 @@ public final class SystemDisk implements Disk {
 
     /// The exception for an I/O error: a full disk is temporary, any other fault is not.
     static DirectoryFaultException fault(String action, Path file, long position, IOException cause) {
-        return isDiskFull(cause)
+        return DiskFullMessages.match(cause)
                 ? new DiskFullException(action, file, position, cause)
                 : new DirectoryFaultException(action, file, position, cause);
-    }
-
-    /// The JDK has no exception of its own for ENOSPC and EDQUOT; the text of the C library is all there is.
-    private static boolean isDiskFull(IOException cause) {
-        if (cause instanceof DirectoryNotEmptyException || cause.getMessage() == null) {
-            return false;
-        }
-        var message = cause.getMessage().toLowerCase(Locale.ROOT);
-        return message.contains("no space left")
-                || message.contains("quota exceeded")
-                || message.contains("not enough space");
     }
 
     /// File work that may fail.

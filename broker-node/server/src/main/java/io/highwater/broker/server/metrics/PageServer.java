@@ -66,7 +66,8 @@ final class PageServer implements AutoCloseable {
         this.patience = patience;
         this.onCutOff = onCutOff;
         try {
-            socket.bind(address);
+            // macOS resets the connections of a burst beyond the backlog, which by default is 50.
+            socket.bind(address, 2 * MAX_CONNECTIONS);
         } catch (IOException e) {
             socket.close();
             throw e;

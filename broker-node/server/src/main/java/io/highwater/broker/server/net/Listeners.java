@@ -100,7 +100,7 @@ public final class Listeners implements AutoCloseable {
                 .awaitUninterruptibly();
         Throwable failure = bound.cause();
         if (failure != null) {
-            throw new PortUnavailableException(endpoint, failure);
+            throw new PortUnavailableException(endpoint, address, failure);
         }
         listening.add(bound.channel());
         return endpoint.withPort(

@@ -1,29 +1,21 @@
 package io.highwater.broker.server.net;
 
 import io.highwater.broker.server.config.Endpoint;
-import java.net.UnknownHostException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.InetSocketAddress;
 
 /// A listener could not be bound.
 public final class PortUnavailableException extends RuntimeException {
-    PortUnavailableException(Endpoint endpoint, Throwable cause) {
-        super("cannot listen on %s: %s".formatted(endpoint, reason(endpoint, cause)), cause);
+    PortUnavailableException(Endpoint endpoint, InetSocketAddress address, Throwable cause) {
+        var fault = BindFault.of(address, cause);
+        super("cannot listen on %s: %s; %s".formatted(endpoint, fault.reason(address, cause), remedy(fault)), cause);
     }
 
-    /// The system's own words are short, and there are none for an unknown host name.
-    private static String reason(Endpoint endpoint, Throwable cause) {
-        String words = String.valueOf(cause.getMessage());
-        if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
-            return "the host name %s is unknown; listeners takes a name or address of this machine, or none for all"
-                    .formatted(endpoint.host());
-        }
-        if (words.contains("Cannot assign")) {
-            return "%s is no address of this machine; advertised.listeners says what clients connect to"
-                    .formatted(endpoint.host());
-        }
-        if (words.contains("Permission denied")) {
-            return "this user may not use port %s; choose one from 1024 on with listeners".formatted(endpoint.port());
-        }
-        return words + "; stop the process that has the port, or choose another one with listeners";
+    private static String remedy(BindFault fault) {
+        return switch (fault) {
+            case UNKNOWN_HOST, OTHER -> "listeners takes a name or address of this machine, or none for all";
+            case FOREIGN_ADDRESS -> "advertised.listeners says what clients connect to";
+            case PRIVILEGED_PORT -> "choose one from 1024 on with listeners";
+            case PORT_IN_USE -> "stop the process that has the port, or choose another one with listeners";
+        };
     }
 }
