@@ -80,7 +80,7 @@
                 </goals>
                 <configuration>
                   <executable>java</executable>
-                  <commandlineArgs>-cp %classpath -Dbroker.jar=${project.basedir}/../server/target/broker-server.jar ${benchmark.options} io.highwater.broker.benchmarks.${benchmark} ${benchmark.arguments}</commandlineArgs>
+                  <commandlineArgs>-cp %classpath "-Dbroker.jar=${project.basedir}/../server/target/broker-server.jar" ${benchmark.options} io.highwater.broker.benchmarks.${benchmark} ${benchmark.arguments}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -119,7 +119,7 @@
             </goals>
             <configuration>
               <executable>java</executable>
-              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath io.highwater.build.archives.Archives ${project.basedir}/../.. ${project.version} ${settings.localRepository}</commandlineArgs>
+              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath io.highwater.build.archives.Archives "${project.basedir}/../.." ${project.version} "${settings.localRepository}"</commandlineArgs>
             </configuration>
           </execution>
         </executions>

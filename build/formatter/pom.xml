@@ -38,7 +38,7 @@
             </goals>
             <configuration>
               <skip>${format.skip}</skip>
-              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath @${project.basedir}/formatter.options io.highwater.build.Formatter check ${project.basedir}/../..</commandlineArgs>
+              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath @formatter.options io.highwater.build.Formatter check "${project.basedir}/../.."</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -47,7 +47,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath @${project.basedir}/formatter.options io.highwater.build.Formatter apply ${project.basedir}/../..</commandlineArgs>
+              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath @formatter.options io.highwater.build.Formatter apply "${project.basedir}/../.."</commandlineArgs>
             </configuration>
           </execution>
         </executions>
