@@ -212,6 +212,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>local-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>event-contracts</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -545,6 +550,8 @@
           </executions>
           <configuration>
             <failOnNoGitDirectory>false</failOnNoGitDirectory>
+            <!-- git may be missing, or refuse a checkout of another user, as in a container. -->
+            <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
             <useNativeGit>true</useNativeGit>
             <includeOnlyProperties>git.commit.id.abbrev</includeOnlyProperties>
           </configuration>

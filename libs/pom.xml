@@ -18,6 +18,7 @@
     <module>event-contracts</module>
     <module>files</module>
     <module>kafka-access</module>
+    <module>local-postgres</module>
     <module>log-format</module>
     <module>trace-export</module>
     <module>listeners</module>

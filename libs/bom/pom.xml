@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>local-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>broker-server</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,5 +1,7 @@
 package io.highwater.notification;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
 import io.highwater.contracts.orders.OrderEvent;
@@ -30,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -51,7 +54,7 @@ final class Processes implements AutoCloseable {
 
     static final Processes RUNNING = new Processes();
 
-    private final TestServer redis;
+    private final Optional<TestServer> redis;
     private final int closedPort = ReservedPorts.take();
     private final ConfigurableApplicationContext worker;
     private final ConfigurableApplicationContext deadLetterWorker;
@@ -61,8 +64,8 @@ final class Processes implements AutoCloseable {
 
     private Processes() {
         TestDatabase.useForServices();
-        redis = Redis.start();
-        worker = start("worker", redis.port());
+        redis = Redis.startIfPossible();
+        worker = start("worker", redis.map(TestServer::port).orElse(closedPort));
         deadLetterWorker = start("dead-letter-worker", closedPort);
         json = worker.getBean(JsonMapper.class);
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
@@ -73,7 +76,7 @@ final class Processes implements AutoCloseable {
                 .run(
                         "--highwater.notification.mode=" + mode,
                         "--highwater.bootstrap-servers=localhost:" + closedPort,
-                        "--highwater.redis.host=" + redis.host(),
+                        "--highwater.redis.host=" + redis.map(TestServer::host).orElse("localhost"),
                         "--highwater.redis.port=" + redisPort,
                         "--highwater.notification.delivery.backoff-base=50ms",
                         "--highwater.notification.delivery.backoff-max=200ms",
@@ -182,11 +185,11 @@ final class Processes implements AutoCloseable {
     }
 
     void killRedis() {
-        redis.stop();
+        redis.orElseGet(() -> abort(Redis.UNAVAILABLE)).stop();
     }
 
     void reviveRedis() {
-        redis.startAgain();
+        redis.orElseThrow().startAgain();
     }
 
     List<JsonNode> deliveries(UUID orderId) {
@@ -256,6 +259,6 @@ final class Processes implements AutoCloseable {
     public void close() {
         worker.close();
         deadLetterWorker.close();
-        redis.close();
+        redis.ifPresent(TestServer::close);
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.runner.load;
 
 import io.highwater.runner.platform.Memory;
+import io.highwater.runner.platform.ProcessorTime;
 import io.highwater.runner.platform.RunDirectory;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// What each process of a platform on this machine has taken so far.
 ///
@@ -58,10 +58,7 @@ record Consumption(Map<String, Share> byProcess) {
     }
 
     private static Share share(ProcessHandle handle, Optional<Counters> counters) {
-        var cpu = Stream.concat(Stream.of(handle), handle.descendants())
-                .flatMap(each -> each.info().totalCpuDuration().stream())
-                .reduce(Duration.ZERO, Duration::plus);
-        return new Share(cpu, Memory.of(handle), ContextSwitches.of(handle), counters);
+        return new Share(ProcessorTime.of(handle), Memory.of(handle), ContextSwitches.of(handle), counters);
     }
 
     /// Time on a processor since an earlier look.

@@ -5,6 +5,7 @@ import io.highwater.runner.log.Line;
 import io.highwater.runner.log.LineParser;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -66,7 +67,12 @@ public final class Logs {
     /// For a message about a failure.
     static String lastLines(Path log, int count) {
         try {
-            List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
+            // The system's messages need not be in UTF-8.
+            List<String> lines = Files.exists(log)
+                    ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList()
+                    : List.of();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
         } catch (IOException e) {
             return "(" + log + " cannot be read: " + e.getMessage() + ")";

@@ -211,7 +211,9 @@ public final class Platform {
     }
 
     private String outcome() {
-        return arrangement.absent().isEmpty() ? "all healthy" : "started";
+        boolean isWhole = arrangement.absent().isEmpty()
+                && new StartReport(directory).whyLeftOut(Ports.REDIS).isEmpty();
+        return isWhole ? "all healthy" : "started";
     }
 
     private String whatToTry() {
@@ -254,7 +256,8 @@ public final class Platform {
                 .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
                 .forEach(process ->
                         new LeftOut(directory, process.name()).writeVariables(process.environment(), System.getenv()));
-        if (!startup.startInfrastructure(supervisor.ofKind(ProcessSpec.Kind.INFRASTRUCTURE))) {
+        if (!startup.startInfrastructure(
+                supervisor.ofKind(ProcessSpec.Kind.INFRASTRUCTURE, ProcessSpec.Kind.OPTIONAL))) {
             return false;
         }
         if (DatabaseScript.runOnce(

@@ -37,6 +37,8 @@ record ProcessSpec(
 
     enum Kind {
         INFRASTRUCTURE,
+        /// Infrastructure that the platform runs without if its first start fails.
+        OPTIONAL,
         SERVICE,
         /// An external process, which the platform only uses.
         EXTERNAL,

@@ -94,7 +94,7 @@ final class Processes {
         var server = new RedisServer(installation.directory().folder("redis"), installation.redisSettings(), port);
         return new ProcessSpec(
                 Ports.REDIS,
-                Kind.INFRASTRUCTURE,
+                Kind.OPTIONAL,
                 () -> {
                     var command = new ArrayList<>(server.prepare());
                     secrets.file(ProcessSettings.REDIS)

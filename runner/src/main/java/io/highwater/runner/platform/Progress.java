@@ -86,6 +86,11 @@ final class Progress {
         advance(process, new Start(State.HEALTHY, Duration.ZERO, nowNs));
     }
 
+    /// The start no longer waits for it.
+    void remove(String process) {
+        starts.remove(process);
+    }
+
     List<String> processes(State... states) {
         return starts.entrySet().stream()
                 .filter(start -> List.of(states).contains(start.getValue().state()))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files in `run/` through which a runner tells `up --detach` how its start goes.
+/// The files in `run/` through which a runner tells `up --detach` and `status` how its start goes.
 record StartReport(RunDirectory directory) {
     enum Outcome {
         HEALTHY,
@@ -52,6 +52,21 @@ record StartReport(RunDirectory directory) {
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    /// The line for an optional process that the start has given up.
+    static String leftOut(String process, String reason) {
+        return "the platform runs without %s, which %s".formatted(process, reason);
+    }
+
+    /// The reason in that line; empty if the last start had none for the process.
+    Optional<String> whyLeftOut(String process) {
+        String beginning = leftOut(process, "");
+        List<String> lines = Files.exists(story()) ? lines() : List.of();
+        return lines.stream()
+                .filter(line -> line.startsWith(beginning))
+                .map(line -> line.substring(beginning.length()))
+                .findFirst();
     }
 
     /// Empty while the start goes on.

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts processes as [Progress] says, and tells how far they are. It never gives up: if the start stands still, it
-/// says why and goes on waiting.
+/// Starts processes as [Progress] says, and tells how far they are. It gives up only optional ones. If the start
+/// stands still, it says why and goes on waiting.
 ///
 /// Thread-safety: none.
 final class Startup {
@@ -26,6 +26,8 @@ final class Startup {
 
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
+    private static final int LINES_OF_A_CAUSE = 3;
+    private static final int CAUSE_WIDTH = 400;
     /// What the relay logs of a service that has never run. With tokens, its health has no details.
     private static final String MISSING_TABLE = "does not exist in database %s;";
 
@@ -38,6 +40,7 @@ final class Startup {
     private final long beginNs = System.nanoTime();
     private final Every telling = new Every(TELL_EVERY);
     private final Set<String> started = new HashSet<>();
+    private final Set<String> failed = new HashSet<>();
     private final RunDirectory directory;
     private final Narrator narrator;
     private final StartReport report;
@@ -113,6 +116,7 @@ final class Startup {
                 acceptWaitingRelay(processes);
             }
             eachStarting(progress, processes, process -> checkHealth(process, progress));
+            eachStarting(progress, processes, process -> checkFailure(process, progress));
             if (!stoodStill && progress.standsStill(now())) {
                 stoodStill = true;
                 warn(diagnosis(named(progress.processes(State.IDLE), processes)));
@@ -149,8 +153,32 @@ final class Startup {
             }
         }
         if (starting(process).isEmpty()) {
+            process.markHealthy();
             progress.healthy(process.name(), now());
         }
+    }
+
+    private void checkFailure(SupervisedProcess process, Progress progress) {
+        if (process.spec().kind() == ProcessSpec.Kind.OPTIONAL) {
+            if (process.lastEnd().isPresent() || progress.standsStill(now())) {
+                warn(StartReport.leftOut(process.name(), cause(process)));
+                process.stop();
+                new Holds(directory).withdraw(process.name());
+                progress.remove(process.name());
+            }
+        } else if (process.lastEnd().isPresent() && failed.add(process.name())) {
+            // For `up --detach`. The log has this already.
+            report.add(process.name() + " " + cause(process));
+        }
+    }
+
+    /// In one line.
+    private String cause(SupervisedProcess process) {
+        String state = process.lastEnd().orElseGet(process.spec().health()::complaint);
+        String output = Logs.lastLines(directory.log(process.name()), LINES_OF_A_CAUSE)
+                .strip()
+                .replaceAll("\\s+", " ");
+        return output.isEmpty() ? state : state + ": " + shortened(output, CAUSE_WIDTH);
     }
 
     /// Only when all others are healthy, and so have created their tables.
@@ -184,7 +212,7 @@ final class Startup {
                     progress.processes(State.IDLE).contains(process.name())
                             ? "%s (%s)"
                                     .formatted(
-                                            next.name(), shortened(next.health().complaint()))
+                                            next.name(), shortened(next.health().complaint(), COMPLAINT_WIDTH))
                             : next.name());
         }
         List<String> all = parts(processes);
@@ -199,8 +227,8 @@ final class Startup {
                 .toList();
     }
 
-    private static String shortened(String complaint) {
-        return complaint.length() <= COMPLAINT_WIDTH ? complaint : complaint.substring(0, COMPLAINT_WIDTH) + "...";
+    private static String shortened(String text, int width) {
+        return text.length() <= width ? text : text.substring(0, width) + "...";
     }
 
     private String diagnosis(List<SupervisedProcess> sick) {

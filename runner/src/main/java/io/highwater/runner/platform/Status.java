@@ -22,7 +22,7 @@ public final class Status {
     }
 
     /// Prints one line a process, and one for each application inside a process. Returns 0 only if all are healthy,
-    /// apart from those that are left to the user or scaled to zero.
+    /// apart from those that are left to the user, scaled to zero, or optional and did not start.
     public int print(PrintStream out) {
         boolean healthy = true;
         long all = 0;
@@ -46,14 +46,15 @@ public final class Status {
         return healthy ? 0 : 1;
     }
 
-    private static boolean print(ProcessSpec process, String memory, PrintStream out) {
+    private boolean print(ProcessSpec process, String memory, PrintStream out) {
         String complaint = process.health().complaint();
         if (complaint.isEmpty()) {
             out.printf(LINE, process.name(), "healthy", memory, process.url());
             return true;
         }
-        boolean isLeftOut = process.kind() == ProcessSpec.Kind.LEFT_OUT;
-        out.printf(LINE, process.name(), isLeftOut ? "left out" : "SICK", memory, complaint);
+        var givenUp = new StartReport(directory).whyLeftOut(process.name());
+        boolean isLeftOut = process.kind() == ProcessSpec.Kind.LEFT_OUT || givenUp.isPresent();
+        out.printf(LINE, process.name(), isLeftOut ? "left out" : "SICK", memory, givenUp.orElse(complaint));
         return isLeftOut;
     }
 

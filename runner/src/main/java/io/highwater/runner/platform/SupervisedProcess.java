@@ -1,14 +1,16 @@
 package io.highwater.runner.platform;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One process and the thread that watches it: starts it, and starts it again with growing pauses when it ends by
@@ -30,6 +32,8 @@ final class SupervisedProcess {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final AtomicReference<@Nullable Process> current = new AtomicReference<>();
     private final AtomicInteger restarts = new AtomicInteger();
+    private final CountDownLatch mayRestart = new CountDownLatch(1);
+    private volatile @Nullable String lastEnd;
     private @Nullable Thread watcher;
 
     SupervisedProcess(ProcessSpec spec, RunDirectory directory, Narrator narrator) {
@@ -54,12 +58,17 @@ final class SupervisedProcess {
     /// With that of its children; zero while it is down.
     Duration processorTime() {
         Process running = current.get();
-        if (running == null || !running.isAlive()) {
-            return Duration.ZERO;
-        }
-        return Stream.concat(Stream.of(running.toHandle()), running.descendants())
-                .flatMap(each -> each.info().totalCpuDuration().stream())
-                .reduce(Duration.ZERO, Duration::plus);
+        return running == null || !running.isAlive() ? Duration.ZERO : ProcessorTime.of(running.toHandle());
+    }
+
+    /// How it ended last, such as "ended with exit code 1"; empty if it has not.
+    Optional<String> lastEnd() {
+        return Optional.ofNullable(lastEnd);
+    }
+
+    /// An optional process is started again only after this.
+    void markHealthy() {
+        mayRestart.countDown();
     }
 
     int restarts() {
@@ -76,6 +85,7 @@ final class SupervisedProcess {
     /// Asks it to end, waits, and kills it if it does not listen.
     void stop() {
         stopping.countDown();
+        mayRestart.countDown();
         Process running = current.get();
         if (running != null) {
             terminate(running);
@@ -94,7 +104,8 @@ final class SupervisedProcess {
         while (!isStopping()) {
             long begin = System.nanoTime();
             String end = runOnce();
-            if (isStopping()) {
+            lastEnd = end;
+            if (!awaitRestartPermission()) {
                 return;
             }
             if (waitWhileHeld(end)) {
@@ -110,6 +121,19 @@ final class SupervisedProcess {
                 return;
             }
             pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
+        }
+    }
+
+    /// Returns false if it is stopped instead.
+    private boolean awaitRestartPermission() {
+        try {
+            if (spec.kind() == ProcessSpec.Kind.OPTIONAL) {
+                mayRestart.await();
+            }
+            return !isStopping();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -142,10 +166,23 @@ final class SupervisedProcess {
             directory.removePid(spec.name());
             return exitCode > 128 ? "was killed by signal " + (exitCode - 128) : "ended with exit code " + exitCode;
         } catch (IOException | PlatformException e) {
-            return "could not be started: " + e.getMessage();
+            return notStarted(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            // Of a library. If it ended this thread, the start would wait for ever.
+            return notStarted(e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "was not watched to its end";
+        }
+    }
+
+    /// The cause goes where the program's own complaint would be.
+    private String notStarted(String cause) {
+        try {
+            Files.writeString(directory.log(spec.name()), cause + "\n", StandardOpenOption.APPEND);
+            return "could not be started";
+        } catch (IOException | PlatformException _) {
+            return "could not be started: " + cause;
         }
     }
 

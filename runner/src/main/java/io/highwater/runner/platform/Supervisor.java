@@ -18,9 +18,9 @@ final class Supervisor {
         initial.forEach(spec -> processes.add(new SupervisedProcess(spec, directory, narrator)));
     }
 
-    List<SupervisedProcess> ofKind(ProcessSpec.Kind kind) {
+    List<SupervisedProcess> ofKind(ProcessSpec.Kind... kinds) {
         return processes.stream()
-                .filter(process -> process.spec().kind() == kind)
+                .filter(process -> List.of(kinds).contains(process.spec().kind()))
                 .toList();
     }
 
@@ -49,7 +49,7 @@ final class Supervisor {
     void stopAll() {
         narrator.say("stopping");
         stopTogether(ofKind(ProcessSpec.Kind.SERVICE));
-        stopTogether(ofKind(ProcessSpec.Kind.INFRASTRUCTURE));
+        stopTogether(ofKind(ProcessSpec.Kind.INFRASTRUCTURE, ProcessSpec.Kind.OPTIONAL));
         narrator.say("stopped");
     }
 

@@ -92,7 +92,8 @@ class ManifestsTest {
     @CsvSource({"redis/redis.yaml, redis", "postgres/postgres.yaml, postgres"})
     void aServerHasTheImageThatComposeBuildsOn(String file, String stage) {
         assertThat(read(CHECKOUT.resolve("Dockerfile")).lines())
-                .contains("FROM %s AS %s".formatted(container(file).path("image").asString(), stage));
+                .contains(
+                        "FROM %s AS %s".formatted(container(file).path("image").asString(), stage));
     }
 
     @Test

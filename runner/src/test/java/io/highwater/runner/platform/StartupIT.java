@@ -13,6 +13,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StartupIT {
     @TempDir
@@ -50,12 +52,74 @@ class StartupIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        echo no libssl; exit 127 | 600 | ended with exit code 127: no libssl
+        exec sleep 600           | 0   | does not answer
+        """)
+    void theStartGoesOnWithoutAnOptionalProcessAndOneLineSaysWhy(String script, int timeoutSeconds, String reason)
+            throws Exception {
+        var directory = new RunDirectory(data);
+        var report = new StartReport(directory);
+        report.clear();
+        try (var narrator = new Narrator(directory, false)) {
+            var cache = new SupervisedProcess(
+                    sick(Ports.REDIS, ProcessSpec.Kind.OPTIONAL, () -> List.of("sh", "-c", script)),
+                    directory,
+                    narrator);
+            var startup =
+                    new Startup(directory, narrator, report, new CountDownLatch(1), Duration.ofSeconds(timeoutSeconds));
+
+            assertThat(startup.startInfrastructure(List.of(cache))).isTrue();
+
+            assertThat(report.lines()).containsOnlyOnce("the platform runs without redis, which " + reason);
+            assertThat(report.whyLeftOut(Ports.REDIS)).contains(reason);
+            assertThat(report.outcome()).isEmpty();
+            assertThat(cache.restarts()).isZero();
+            assertThat(directory.processes()).isEmpty();
+        }
+    }
+
+    @Test
+    void theCauseOfAFailedPreparationIsInTheLogAndIsReportedAtOnce() throws Exception {
+        var directory = new RunDirectory(data);
+        var report = new StartReport(directory);
+        report.clear();
+        var stop = new CountDownLatch(1);
+        try (var narrator = new Narrator(directory, false)) {
+            var database = new SupervisedProcess(
+                    sick(Ports.POSTGRES, ProcessSpec.Kind.INFRASTRUCTURE, () -> {
+                        throw new UnsupportedOperationException("riscv64");
+                    }),
+                    directory,
+                    narrator);
+            var startup = new Startup(directory, narrator, report, stop, Duration.ofHours(1));
+            var start = new FutureTask<>(() -> startup.startInfrastructure(List.of(database)));
+            Thread.ofVirtual().start(start);
+            try {
+                await().atMost(Duration.ofMinutes(2))
+                        .untilAsserted(() -> assertThat(report.lines())
+                                .anyMatch(line -> line.matches("postgres could not be started: .*riscv64")));
+
+                assertThat(directory.log(Ports.POSTGRES)).content().contains("riscv64");
+            } finally {
+                stop.countDown();
+                start.get();
+                database.stop();
+            }
+        }
+    }
+
     @Test
     void ofAHealthPageOnlyTheComponentsThatAreNotUpAreTold() {
         assertThat(Health.Http.trouble("""
             {"components": {"db": {"status": "UP"}, "relay": {"status": "DOWN"}}, "status": "DOWN"}\
             """)).isEqualTo("relay" + " {\"status\":\"DOWN\"}");
         assertThat(Health.Http.trouble("still joining\n")).isEqualTo("still joining");
+    }
+
+    private static ProcessSpec sick(String name, ProcessSpec.Kind kind, ProcessSpec.Command command) {
+        return new ProcessSpec(name, kind, command, Map.of(), () -> "does not answer", "");
     }
 
     private static ProcessSpec sleeper(String name, Health health) {

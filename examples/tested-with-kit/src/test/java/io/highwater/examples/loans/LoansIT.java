@@ -9,8 +9,10 @@ import io.highwater.examples.loans.Loans.BookScanned;
 import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.zonky.test.db.postgres.util.LinuxUtils;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -24,6 +26,7 @@ import org.springframework.util.ClassUtils;
 @HighwaterTest(
         topics = {"loans", "return-box"},
         relay = true)
+@DisabledIf(value = "postgresWouldRunAsRoot", disabledReason = "needs a user other than root, or unshare")
 class LoansIT {
     @Autowired
     private Loans loans;
@@ -39,6 +42,10 @@ class LoansIT {
                 .start();
         properties.add("spring.datasource.url", () -> postgres.getJdbcUrl("postgres", "postgres"));
         properties.add("highwater.outbox.relay-role", () -> "postgres");
+    }
+
+    static boolean postgresWouldRunAsRoot() {
+        return System.getProperty("user.name").equals("root") && !LinuxUtils.isUnshareAvailable();
     }
 
     @Test

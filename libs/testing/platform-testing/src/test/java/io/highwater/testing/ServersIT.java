@@ -2,6 +2,7 @@ package io.highwater.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,7 +34,7 @@ class ServersIT {
 
     @Test
     void redisKeepsItsAddressOverAStop() throws IOException {
-        try (var server = Redis.start()) {
+        try (var server = Redis.startIfPossible().orElseGet(() -> abort(Redis.UNAVAILABLE))) {
             assertThat(ask(server, "PING")).isEqualTo("+PONG");
 
             server.stop();

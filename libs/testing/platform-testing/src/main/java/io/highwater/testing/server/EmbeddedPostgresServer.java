@@ -4,6 +4,7 @@ import io.highwater.testing.ScratchFolder;
 import io.highwater.testing.TestServer;
 import io.highwater.testing.ports.ReservedPorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ public final class EmbeddedPostgresServer implements TestServer {
     private final Path folder;
     private final Map<String, String> settings;
     private final int port;
-    private EmbeddedPostgres postgres;
+    private Closeable postgres;
 
     private EmbeddedPostgresServer(Path folder, Map<String, String> settings) throws IOException {
         this.folder = folder;
@@ -34,12 +35,17 @@ public final class EmbeddedPostgresServer implements TestServer {
         }
     }
 
-    private EmbeddedPostgres launch() throws IOException {
+    private Closeable launch() throws IOException {
+        if (RootPostgres.isNeeded()) {
+            return RootPostgres.start(folder, port, settings);
+        }
         var builder = EmbeddedPostgres.builder()
                 .setDataDirectory(folder.resolve("data"))
                 // It starts again on what it left; close() cleans up.
                 .setCleanDataDirectory(false)
                 .setRegisterShutdownHook(false)
+                // Not the user's locale, which changes order and messages, and which the machine may lack.
+                .setLocaleConfig("locale", "C")
                 .setPort(port);
         settings.forEach(builder::setServerConfig);
         return builder.start();

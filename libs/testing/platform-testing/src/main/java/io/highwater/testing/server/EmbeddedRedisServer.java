@@ -31,7 +31,7 @@ public final class EmbeddedRedisServer implements TestServer {
             server.start();
             return server;
         } catch (IOException e) {
-            throw new UncheckedIOException("could not start Redis", e);
+            throw new UncheckedIOException("could not start Redis: " + Engine.innermost(e), e);
         }
     }
 

@@ -1,6 +1,5 @@
-package io.highwater.runner.postgres;
+package io.highwater.postgres;
 
-import io.highwater.runner.platform.PlatformException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,24 +16,21 @@ final class PostgresBinaries {
 
     /// Unpacks them into `target`, unless an earlier run did. An interrupted run leaves nothing that a later one
     /// trusts.
-    static Path unpackOnce(Path target) {
+    static Path unpackOnce(Path target) throws IOException {
         if (Files.exists(target)) {
             return target;
         }
-        String archive = "/postgres-%s-%s.txz".formatted(system(), architecture());
+        String archive = archiveFor(System.getProperty("os.name"), System.getProperty("os.arch"));
         try (InputStream packed = PostgresBinaries.class.getResourceAsStream(archive)) {
             if (packed == null) {
-                throw new PlatformException(
-                        "there is no PostgreSQL for %s %s in this build. Use docker compose up --build"
-                                .formatted(System.getProperty("os.name"), System.getProperty("os.arch")));
+                throw new IOException("there is no PostgreSQL for %s %s in this build. Use docker compose up --build"
+                        .formatted(System.getProperty("os.name"), System.getProperty("os.arch")));
             }
             Path half = Files.createTempDirectory(Files.createDirectories(target.getParent()), "binaries");
             unpack(packed, half);
             Files.setPosixFilePermissions(half, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.move(half, target, StandardCopyOption.ATOMIC_MOVE);
             return target;
-        } catch (IOException e) {
-            throw new PlatformException("cannot unpack PostgreSQL into " + target + ": " + e.getMessage(), e);
         }
     }
 
@@ -58,11 +54,11 @@ final class PostgresBinaries {
         }
     }
 
-    private static String system() {
-        return System.getProperty("os.name").startsWith("Mac") ? "darwin" : "linux";
-    }
-
-    private static String architecture() {
-        return System.getProperty("os.arch").equals("aarch64") ? "arm_64" : "x86_64";
+    private static String archiveFor(String system, String processor) {
+        if (system.startsWith("Mac")) {
+            // It has universal binaries.
+            return "/postgres-darwin-x86_64.txz";
+        }
+        return processor.equals("aarch64") ? "/postgres-linux-arm_64.txz" : "/postgres-linux-x86_64.txz";
     }
 }
