@@ -55,3 +55,41 @@ jobs:
           path: |
             **/target/*-reports/
             system-tests/target/platform/logs/
+
+  # These jobs have not run yet: see docs/systems.md.
+  default-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, macos-15-intel, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          path: with space
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - name: Install the German messages
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update -qq
+          sudo apt-get install -y -qq language-pack-de
+      - run: mvn --batch-mode --no-transfer-progress verify
+        working-directory: with space
+        env:
+          LC_ALL: de_DE.UTF-8
+          # The binaries for this system, also where Docker is at hand.
+          HIGHWATER_TEST_SERVERS: embedded
+      - name: Keep the reports and logs
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports-${{ matrix.os }}
+          path: |
+            **/target/*-reports/
+            **/system-tests/target/platform/logs/

@@ -74,6 +74,18 @@ class ReadmeIT {
         awaitInTheLog(runInAShell());
     }
 
+    @Test
+    void theCommandForPowerShellIsTheSameRequest() {
+        var post = POST.matcher(command);
+        assertThat(post.matches()).isTrue();
+
+        assertThat(Path.of(System.getProperty("repository.root"), "README.md"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "Invoke-RestMethod http://localhost:8081%s -Method Post -ContentType %s ` -Body '%s'"
+                                .formatted(post.group("path"), post.group("value"), post.group("body")));
+    }
+
     private void awaitInTheLog(String answer) {
         String order = JsonMapper.shared().readTree(answer).path("orderId").asString();
 
