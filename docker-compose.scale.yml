@@ -1,6 +1,6 @@
 # Lets a service have several containers. Needs compose 2.24.4 or newer. Manual: docs/scaling.md
 #   export COMPOSE_FILE=docker-compose.yml:docker-compose.scale.yml
-#   docker compose up --build --wait --scale payment-service=2
+#   docker compose up --wait --scale payment-service=2
 # Two containers cannot publish one port, so Docker chooses: docker compose port --index 2 payment-service 8080
 services:
   order-service:

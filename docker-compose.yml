@@ -8,7 +8,7 @@
 # ./highwater up runs the same processes without containers. Shared settings are in .env (ports, heap sizes) and in
 # infrastructure/ (options of the JVM, PostgreSQL and Redis). Manual: infrastructure/docker/README.md
 #
-# The images highwater/* are built here. Each has a pull_policy, because that name on Docker Hub is not this project's.
+# The images highwater/* are built if they are missing, and never pulled: that name on Docker Hub is not this project's.
 name: highwater
 
 # Long enough for ten JVMs that start together on two busy cores. The first healthy answer ends the wait.
@@ -39,7 +39,9 @@ x-broker: &broker
   <<: *confined
   profiles: [bundled-broker, observability, secure, connect]
   depends_on: *after-secrets
-  image: highwater/broker
+  # Its own tag, because a highwater/broker that an earlier release has built lacks broker.properties.
+  image: highwater/broker:compose
+  pull_policy: never
   # All brokers share this name, so a client can connect while one of them is down.
   networks: {default: {aliases: [broker]}}
   environment: {HIGHWATER_HEAP: "${HIGHWATER_HEAP_BROKER}"}
@@ -64,6 +66,7 @@ x-after-infrastructure: &after-infrastructure
 
 x-service: &service
   <<: *confined
+  pull_policy: never
   depends_on: *after-infrastructure
   healthcheck:
     <<: *patience
@@ -123,7 +126,7 @@ services:
   postgres:
     image: highwater/postgres
     build: {context: ., target: postgres}
-    pull_policy: build
+    pull_policy: never
     # Spring Boot otherwise tells the kind of a server by the name of its image.
     labels: {org.springframework.boot.service-connection: postgres}
     command:
@@ -155,7 +158,7 @@ services:
   redis:
     image: highwater/redis
     build: {context: ., target: redis}
-    pull_policy: build
+    pull_policy: never
     labels: {org.springframework.boot.service-connection: redis}
     # Redis needs memory overcommit only to save, which it never does here. It has no setting against that warning.
     command:
@@ -180,8 +183,7 @@ services:
   # Three nodes of one cluster, of which any one may be down. They share the image that broker-1 builds.
   broker-1:
     <<: *broker
-    build: {context: ., target: broker}
-    pull_policy: build
+    build: {context: ., target: broker, tags: [highwater/broker]}
     command:
       - /etc/highwater/broker.properties
       - --override
@@ -193,7 +195,6 @@ services:
 
   broker-2:
     <<: *broker
-    pull_policy: never
     labels: *found-by-the-first
     command:
       - /etc/highwater/broker.properties
@@ -206,7 +207,6 @@ services:
 
   broker-3:
     <<: *broker
-    pull_policy: never
     labels: *found-by-the-first
     command:
       - /etc/highwater/broker.properties
@@ -262,7 +262,6 @@ services:
     <<: *service
     image: highwater/console
     build: {context: ., target: console}
-    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONSOLE}
@@ -289,7 +288,6 @@ services:
     <<: *service
     image: highwater/order-service
     build: {context: ., target: service, args: {SERVICE: order-service}}
-    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_ORDER_SERVICE}"}
     volumes: ["secrets-order-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_ORDER_SERVICE}:8080"]
@@ -298,7 +296,6 @@ services:
     <<: *service
     image: highwater/inventory-service
     build: {context: ., target: service, args: {SERVICE: inventory-service}}
-    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_INVENTORY_SERVICE}"}
     volumes: ["secrets-inventory-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_INVENTORY_SERVICE}:8080"]
@@ -307,7 +304,6 @@ services:
     <<: *service
     image: highwater/payment-service
     build: {context: ., target: service, args: {SERVICE: payment-service}}
-    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_PAYMENT_SERVICE}"}
     volumes: ["secrets-payment-service:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_PAYMENT_SERVICE}:8080"]
@@ -316,7 +312,6 @@ services:
     <<: *service
     image: highwater/saga-orchestrator
     build: {context: ., target: service, args: {SERVICE: saga-orchestrator}}
-    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_SAGA_ORCHESTRATOR}"}
     volumes: ["secrets-saga-orchestrator:/secrets/service:ro"]
     ports: ["${HIGHWATER_LISTEN_ADDRESS}:${HIGHWATER_PORT_SAGA_ORCHESTRATOR}:8080"]
@@ -325,7 +320,6 @@ services:
     <<: *service
     image: highwater/notification-service
     build: {context: ., target: service, args: {SERVICE: notification-service}}
-    pull_policy: build
     environment: {<<: *environment, HIGHWATER_HEAP: "${HIGHWATER_HEAP_NOTIFICATION_SERVICE}"}
     depends_on:
       <<: *after-infrastructure
@@ -337,7 +331,6 @@ services:
     <<: *service
     # The same program in another mode.
     image: highwater/notification-service
-    pull_policy: never
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_NOTIFICATION_DEAD_LETTER_WORKER}
@@ -349,7 +342,6 @@ services:
     <<: *service
     image: highwater/outbox-relay
     build: {context: ., target: service, args: {SERVICE: outbox-relay}}
-    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_OUTBOX_RELAY}
@@ -363,7 +355,6 @@ services:
     <<: *service
     image: highwater/order-insights
     build: {context: ., target: service, args: {SERVICE: order-insights}}
-    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_ORDER_INSIGHTS}
@@ -377,7 +368,6 @@ services:
     profiles: [connect]
     image: highwater/connect-worker
     build: {context: ., target: connect-worker}
-    pull_policy: build
     environment:
       <<: *environment
       HIGHWATER_HEAP: ${HIGHWATER_HEAP_CONNECT_WORKER}
@@ -397,7 +387,7 @@ services:
     profiles: [observability, kafka-observability]
     image: highwater/prometheus
     build: {context: ., target: prometheus}
-    pull_policy: build
+    pull_policy: never
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=7d]
     volumes: ["prometheus:/prometheus"]
     ports: ["127.0.0.1:${HIGHWATER_PORT_PROMETHEUS}:9090"]
@@ -412,7 +402,7 @@ services:
     profiles: [observability, kafka-observability]
     image: highwater/grafana
     build: {context: ., target: grafana}
-    pull_policy: build
+    pull_policy: never
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
@@ -433,7 +423,7 @@ services:
     profiles: [observability, kafka-observability]
     image: highwater/zipkin
     build: {context: ., target: zipkin}
-    pull_policy: build
+    pull_policy: never
     # A plain `zipkin` might also be found in the network around the machine.
     networks: {default: {aliases: [zipkin.highwater.internal]}}
     environment: {MEM_MAX_SPANS: "50000"}
@@ -448,7 +438,7 @@ services:
     profiles: [secure]
     image: highwater/runner
     build: {context: ., target: runner}
-    pull_policy: build
+    pull_policy: never
     command: [secure-containers, --data, /]
     network_mode: none
     cap_drop: [ALL]
@@ -488,7 +478,6 @@ services:
     profiles: [demo]
     image: highwater/runner
     build: {context: ., target: runner}
-    # Built only if it is missing: the lines of a build would be part of `$(docker compose run --rm demo token)`.
     pull_policy: never
     entrypoint: [java, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -Xmx96m, -jar, runner.jar, --data, /, --url, "http://{service}:8080"]
     command: [demo]

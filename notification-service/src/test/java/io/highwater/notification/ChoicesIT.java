@@ -107,9 +107,10 @@ class ChoicesIT {
                 .contains("\"channelOrder\":[\"SMS\",\"EMAIL\"]", "\"optOut\":[\"OrderConfirmed\",\"OrderPlaced\"]")
                 .contains("{\"from\":\"22:00\",\"until\":\"07:30\",\"timeZone\":\"Europe/Berlin\"}")
                 .contains("\"language\":\"de\"");
+        var cache = processes.cache();
         // Reading puts a copy into the cache, which may be slow for a moment.
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(processes.cache().find(user)).hasValueSatisfying(copy -> {
+                .untilAsserted(() -> assertThat(cache.find(user)).hasValueSatisfying(copy -> {
                     assertThat(copy.choices().channelOrder()).containsExactly(Channel.SMS, Channel.EMAIL);
                     assertThat(copy.choices().optOut()).containsExactly("OrderConfirmed", "OrderPlaced");
                     assertThat(copy.choices().quietHours()).isNotNull();

@@ -1,6 +1,7 @@
 package io.highwater.notification;
 
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
@@ -176,7 +177,9 @@ final class Processes implements AutoCloseable {
         return worker.getBean(SentMessages.class);
     }
 
+    /// Skips the test on a machine without Redis.
     PreferenceCache cache() {
+        assumeTrue(redis.isPresent(), Redis.UNAVAILABLE);
         return worker.getBean(PreferenceCache.class);
     }
 

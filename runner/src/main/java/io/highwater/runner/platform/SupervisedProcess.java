@@ -158,7 +158,7 @@ final class SupervisedProcess {
         try {
             Process started = launch(spec.command().prepare());
             current.set(started);
-            directory.writePid(spec.name(), started.pid());
+            writePid(started);
             if (isStopping()) {
                 terminate(started);
             }
@@ -173,6 +173,16 @@ final class SupervisedProcess {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "was not watched to its end";
+        }
+    }
+
+    /// Without its file the process would outlive `down`, and the next attempt would start a second one.
+    private void writePid(Process started) {
+        try {
+            directory.writePid(spec.name(), started.pid());
+        } catch (PlatformException e) {
+            terminate(started);
+            throw e;
         }
     }
 

@@ -85,7 +85,7 @@ class ManifestsTest {
 
     @Test
     void theBrokersHaveTheSameImage() {
-        assertThat(container("broker/broker.yaml").path("image")).isEqualTo(COMPOSE.at("/broker-1/image"));
+        assertThat(container("broker/broker.yaml").path("image")).isEqualTo(COMPOSE.at("/broker-1/build/tags/0"));
     }
 
     @ParameterizedTest

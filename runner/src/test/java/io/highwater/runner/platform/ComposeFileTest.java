@@ -94,7 +94,7 @@ class ComposeFileTest {
                 .isNotEmpty()
                 .allSatisfy(service -> {
                     assertThat(service.get("image")).isIn(built);
-                    assertThat(service.get("pull_policy")).isIn("build", "never");
+                    assertThat(service.get("pull_policy")).isEqualTo("never");
                 });
     }
 

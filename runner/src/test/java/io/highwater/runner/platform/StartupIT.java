@@ -111,6 +111,22 @@ class StartupIT {
     }
 
     @Test
+    void aProcessWhosePidCannotBeWrittenIsNotLeftBehind() {
+        var directory = new RunDirectory(data);
+        directory.folder("run/" + Ports.ORDER + ".pid.new");
+        var before = ProcessHandle.current().children().toList();
+        try (var narrator = new Narrator(directory, false)) {
+            var process = new SupervisedProcess(sleeper(Ports.ORDER, () -> ""), directory, narrator);
+            process.start();
+            await().atMost(Duration.ofMinutes(2)).until(() -> process.restarts() > 1);
+
+            process.stop();
+
+            assertThat(ProcessHandle.current().children()).isSubsetOf(before);
+        }
+    }
+
+    @Test
     void ofAHealthPageOnlyTheComponentsThatAreNotUpAreTold() {
         assertThat(Health.Http.trouble("""
             {"components": {"db": {"status": "UP"}, "relay": {"status": "DOWN"}}, "status": "DOWN"}\
