@@ -58,8 +58,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Of unit and integration tests alike; Failsafe alone heeds only skipITs. -->
     <skipTests>false</skipTests>
-    <!-- What programs answer to version; git-commit-id-maven-plugin knows the commit. -->
-    <build.version>${project.version} (commit ${git.commit.id.abbrev}, Apache Kafka ${kafka.spec.version})</build.version>
+    <!-- What programs answer to version; buildnumber-maven-plugin knows the commit. -->
+    <build.version>${project.version} (commit ${buildNumber}, Apache Kafka ${kafka.spec.version})</build.version>
 
     <archunit.version>1.5.0</archunit.version>
     <axe.version>4.11.0</axe.version>
@@ -537,23 +537,23 @@
           <version>${surefire.version}</version>
         </plugin>
         <plugin>
-          <groupId>io.github.git-commit-id</groupId>
-          <artifactId>git-commit-id-maven-plugin</artifactId>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>buildnumber-maven-plugin</artifactId>
           <!-- Newer ones need a newer Maven. -->
-          <version>9.2.0</version>
+          <version>3.3.1</version>
           <executions>
             <execution>
               <goals>
-                <goal>revision</goal>
+                <goal>create</goal>
               </goals>
             </execution>
           </executions>
           <configuration>
-            <failOnNoGitDirectory>false</failOnNoGitDirectory>
-            <!-- git may be missing, or refuse a checkout of another user, as in a container. -->
-            <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-            <useNativeGit>true</useNativeGit>
-            <includeOnlyProperties>git.commit.id.abbrev</includeOnlyProperties>
+            <ignoreEmptyScmUrl>true</ignoreEmptyScmUrl>
+            <scmProvider>git</scmProvider>
+            <shortRevisionLength>7</shortRevisionLength>
+            <!-- Sources from a ZIP, no git, or a checkout of another user, as in a container. -->
+            <revisionOnScmFailure>unknown</revisionOnScmFailure>
           </configuration>
         </plugin>
         <plugin>
@@ -955,18 +955,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Sources from an archive, or in an image. -->
-      <id>no-commit</id>
-      <activation>
-        <file>
-          <missing>${maven.multiModuleProjectDirectory}/.git</missing>
-        </file>
-      </activation>
-      <properties>
-        <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -21,7 +21,7 @@ public record LocalPostgres(Path directory, int port) {
     /// @return the command that runs the server until it gets SIGINT
     /// @throws IOException if the binaries are missing or do not run here, or the directory cannot be written
     public List<String> prepare(Map<String, String> settings) throws IOException {
-        ServerUser user = ServerUser.find();
+        ServerUser user = ServerUser.find(Files.createDirectories(directory));
         Path programs =
                 PostgresBinaries.unpackOnce(directory.resolve("binaries")).resolve("bin");
         user.takeOver(data());

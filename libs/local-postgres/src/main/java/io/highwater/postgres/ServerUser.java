@@ -20,18 +20,19 @@ enum ServerUser {
     private static final int ROOT_ID = 0;
     private static final int NOBODY_ID = 65_534;
 
-    /// The first that works on this machine.
+    /// The first that works on this machine, and can write to the directory.
     ///
     /// @throws IOException if root cannot become another user
-    static ServerUser find() throws IOException {
+    static ServerUser find(Path directory) throws IOException {
         if (!Commands.run(List.of("id", "-u")).equals(String.valueOf(ROOT_ID))) {
             return CURRENT;
         }
         var refusals = new StringJoiner("; ");
         for (ServerUser user : List.of(ROOT_IN_NAMESPACE, NOBODY)) {
             try {
-                // initdb needs the user's name.
-                Commands.run(user.command(List.of("id", "-un")));
+                // initdb needs the user's name. In a namespace, root cannot pass the closed folders of other users.
+                Commands.run(user.command(
+                        List.of("sh", "-c", "id -un >/dev/null && test -w \"$1\"", "sh", directory.toString())));
                 return user;
             } catch (IOException e) {
                 refusals.add(e.getMessage());

@@ -214,7 +214,6 @@ public final class CommandLine {
 
     private static String version() {
         String version = CommandLine.class.getPackage().getImplementationVersion();
-        // Maven leaves the placeholder if git is missing or refuses the checkout.
-        return version == null ? "(built from source)" : version.replace("${git.commit.id.abbrev}", "unknown");
+        return version == null ? "(built from source)" : version;
     }
 }
