@@ -1,5 +1,6 @@
 package io.highwater.notification.preferences.cache;
 
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.micrometer.tagged.TaggedCircuitBreakerMetrics;
@@ -34,11 +35,7 @@ class RedisConfiguration {
         var registry = CircuitBreakerRegistry.of(config(settings));
         TaggedCircuitBreakerMetrics.ofCircuitBreakerRegistry(registry).bindTo(meters);
         var circuitBreaker = registry.circuitBreaker("preference-cache");
-        circuitBreaker
-                .getEventPublisher()
-                .onStateTransition(event -> LOG.atWarn()
-                        .addKeyValue("transition", event.getStateTransition())
-                        .log("circuit breaker of the preference cache: {}", event.getStateTransition()));
+        circuitBreaker.getEventPublisher().onStateTransition(event -> log(event.getStateTransition()));
         return new RedisPreferenceCache(redis, json, circuitBreaker, settings);
     }
 
@@ -52,5 +49,19 @@ class RedisConfiguration {
                 .permittedNumberOfCallsInHalfOpenState(2)
                 .waitDurationInOpenState(settings.openFor())
                 .build();
+    }
+
+    /// Not each trial in between: on a machine without Redis they would come with every order.
+    private static void log(CircuitBreaker.StateTransition transition) {
+        if (transition.getFromState() == CircuitBreaker.State.CLOSED) {
+            LOG.atWarn()
+                    .addKeyValue("transition", transition)
+                    .log("circuit breaker of the preference cache is open: preferences come from PostgreSQL until Redis"
+                            + " answers");
+        } else if (transition.getToState() == CircuitBreaker.State.CLOSED) {
+            LOG.atInfo()
+                    .addKeyValue("transition", transition)
+                    .log("circuit breaker of the preference cache is closed: Redis answers");
+        }
     }
 }
