@@ -550,7 +550,6 @@
           </executions>
           <configuration>
             <ignoreEmptyScmUrl>true</ignoreEmptyScmUrl>
-            <scmProvider>git</scmProvider>
             <shortRevisionLength>7</shortRevisionLength>
             <!-- Sources from a ZIP, no git, or a checkout of another user, as in a container. -->
             <revisionOnScmFailure>unknown</revisionOnScmFailure>

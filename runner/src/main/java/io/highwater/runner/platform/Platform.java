@@ -101,9 +101,7 @@ public final class Platform {
         var runner = directory.runner();
         runner.ifPresent(handle -> {
             handle.destroy();
-            handle.onExit()
-                    .completeOnTimeout(handle, PATIENCE_TO_STOP.toSeconds(), TimeUnit.SECONDS)
-                    .join();
+            ProcessExit.await(handle, PATIENCE_TO_STOP);
         });
         int leftOvers = platform.stopLeftOvers();
         System.out.println(runner.isPresent() || leftOvers > 0 ? "stopped" : "nothing runs in " + directory.root());
@@ -301,13 +299,9 @@ public final class Platform {
             if (handle.isPresent()) {
                 System.out.println("stopping " + process + ", left over from an earlier run");
                 Signals.askToEnd(process, handle.get());
-                var gone = handle.get()
-                        .onExit()
-                        .completeOnTimeout(handle.get(), 15, TimeUnit.SECONDS)
-                        .join();
-                if (gone.isAlive()) {
-                    gone.destroyForcibly();
-                    gone.onExit().join();
+                if (!ProcessExit.await(handle.get(), Duration.ofSeconds(15))) {
+                    handle.get().destroyForcibly();
+                    ProcessExit.await(handle.get(), PATIENCE_TO_STOP);
                 }
                 count++;
             }

@@ -115,7 +115,9 @@ public record RunDirectory(Path root) {
     public Optional<ProcessHandle> handle(String process) {
         try {
             long pid = Long.parseLong(Files.readString(pidFile(process)).strip());
-            return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isOurs);
+            return ProcessHandle.of(pid)
+                    .filter(handle -> !ProcessExit.hasEnded(handle))
+                    .filter(this::isOurs);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
