@@ -257,6 +257,7 @@ class NotificationsIT {
     /// The messages of an event share them. The listener adds two round trips: the inbox, and the commit check.
     @Test
     void anEventTakesTwoTransactions() {
+        processes.assumeRedis();
         var meters = processes.meters();
         DoubleSupplier sent = () -> meters.find("notification.attempts").tag("outcome", "SENT").counters().stream()
                 .mapToDouble(Counter::count)

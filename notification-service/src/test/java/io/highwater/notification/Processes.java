@@ -1,6 +1,5 @@
 package io.highwater.notification;
 
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.highwater.contracts.Topics;
@@ -178,8 +177,12 @@ final class Processes implements AutoCloseable {
     }
 
     /// Skips the test on a machine without Redis.
-    PreferenceCache cache() {
+    void assumeRedis() {
         assumeTrue(redis.isPresent(), Redis.UNAVAILABLE);
+    }
+
+    PreferenceCache cache() {
+        assumeRedis();
         return worker.getBean(PreferenceCache.class);
     }
 
@@ -188,7 +191,8 @@ final class Processes implements AutoCloseable {
     }
 
     void killRedis() {
-        redis.orElseGet(() -> abort(Redis.UNAVAILABLE)).stop();
+        assumeRedis();
+        redis.orElseThrow().stop();
     }
 
     void reviveRedis() {
