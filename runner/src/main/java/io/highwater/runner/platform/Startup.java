@@ -176,8 +176,11 @@ final class Startup {
     private String cause(SupervisedProcess process) {
         String state = process.lastEnd().orElseGet(process.spec().health()::complaint);
         String output = Logs.lastLines(directory.log(process.name()), LINES_OF_A_CAUSE)
-                .strip()
-                .replaceAll("\\s+", " ");
+                .lines()
+                .map(String::strip)
+                .distinct()
+                .collect(Collectors.joining(" "))
+                .strip();
         return output.isEmpty() ? state : state + ": " + shortened(output, CAUSE_WIDTH);
     }
 
