@@ -12,8 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -123,6 +127,7 @@ class BrokenLinksIT {
 
     @Test
     void aTopic() throws Exception {
+        awaitCommitted(Ports.PAYMENT, PAYMENT_COMMANDS);
         var creation = denied("*", AclOperation.CREATE, ResourceType.TOPIC, PAYMENT_COMMANDS);
         admin.deleteTopics(List.of(PAYMENT_COMMANDS)).all().get();
 
@@ -200,6 +205,24 @@ class BrokenLinksIT {
                         .matches(named.console);
             }
             AlertRules.assertLinkAlerts(metricsBefore, witnesses.metrics(), named.link, named.alert);
+        });
+    }
+
+    /// A commit that is under way while its topic is deleted is repeated for the new topic. That is another fault,
+    /// and needs an operator: see "A consumer stands still after its topic was deleted" in docs/operations.md.
+    private void awaitCommitted(String group, String topic) throws Exception {
+        var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().stream()
+                .collect(Collectors.toMap(
+                        info -> new TopicPartition(topic, info.partition()), _ -> OffsetSpec.latest()));
+        patiently().untilAsserted(() -> {
+            var committed = admin.listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get();
+            assertThat(admin.listOffsets(partitions).all().get())
+                    .allSatisfy((partition, end) -> assertThat(committed
+                                    .getOrDefault(partition, new OffsetAndMetadata(0))
+                                    .offset())
+                            .isEqualTo(end.offset()));
         });
     }
 
