@@ -298,16 +298,24 @@ public final class Platform {
             var handle = directory.handle(process);
             if (handle.isPresent()) {
                 System.out.println("stopping " + process + ", left over from an earlier run");
-                Signals.askToEnd(process, handle.get());
-                if (!ProcessExit.await(handle.get(), Duration.ofSeconds(15))) {
-                    handle.get().destroyForcibly();
-                    ProcessExit.await(handle.get(), PATIENCE_TO_STOP);
-                }
+                stopOrKill(process, handle.get());
                 count++;
             }
             directory.removePid(process);
         }
         return count;
+    }
+
+    private static void stopOrKill(String process, ProcessHandle handle) {
+        Signals.askToEnd(process, handle);
+        if (ProcessExit.await(handle, Duration.ofSeconds(15))) {
+            return;
+        }
+        handle.destroyForcibly();
+        if (!ProcessExit.await(handle, PATIENCE_TO_STOP)) {
+            throw new PlatformException("%s (pid %s) does not end. If another user has started it, stop it as that user"
+                    .formatted(process, handle.pid()));
+        }
     }
 
     private void refuseIncomplete() {
