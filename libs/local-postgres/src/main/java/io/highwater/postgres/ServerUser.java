@@ -10,11 +10,11 @@ import java.util.StringJoiner;
 
 /// The user that PostgreSQL runs as. It refuses to run as root.
 enum ServerUser {
-    /// Whoever runs this JVM.
+    /// The user of this JVM.
     CURRENT,
     /// A user namespace takes root's identity away, not its files. Docker's default seccomp profile refuses it.
     ROOT_IN_NAMESPACE,
-    /// Keeps one capability of root, to reach its files below a closed folder such as `/root`.
+    /// The system account of that name. It keeps one capability of root, to reach files below `/root`.
     NOBODY;
 
     private static final int ROOT_ID = 0;
