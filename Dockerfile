@@ -15,7 +15,6 @@ FROM maven:3.9-eclipse-temurin-25 AS build-broker
 WORKDIR /source
 ENV MAVEN_ARGS="--batch-mode --no-transfer-progress -Punchecked"
 COPY --from=poms /source ./
-COPY build/compiler build/compiler
 COPY libs/files libs/files
 COPY broker-node broker-node
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \

@@ -17,9 +17,7 @@
 
   <modules>
     <module>build/compiler</module>
-    <module>build/formatter</module>
     <module>build/manual</module>
-    <module>build/test-names</module>
     <module>broker-node</module>
     <module>libs</module>
     <module>order-service</module>
@@ -50,6 +48,8 @@
     <java.release>25</java.release>
     <!-- Of the libraries that an existing application adds, and of what they depend on. -->
     <libraries.java.release>21</libraries.java.release>
+    <!-- For the programs that the build starts. -->
+    <java.executable>${java.home}/bin/java</java.executable>
     <oldest.maven.version>3.8.7</oldest.maven.version>
     <format.skip>false</format.skip>
     <!-- Applications set it to false, so that spring-boot:run with -am passes over their libraries. -->
@@ -91,6 +91,7 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <snappy.version>1.1.10.7</snappy.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <spotless.version>3.11.0</spotless.version>
     <springdoc.version>3.2.0</springdoc.version>
     <surefire.version>3.6.1</surefire.version>
     <twilio.version>13.0.1</twilio.version>
@@ -108,7 +109,11 @@
     <excluded.tags>full</excluded.tags>
     <surefire.excluded.tags>${excluded.tags}</surefire.excluded.tags>
     <failsafe.excluded.tags>${excluded.tags}</failsafe.excluded.tags>
-    <test.names.phase>generate-test-sources</test.names.phase>
+    <!-- With -am, most modules lack the test that is named. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- Tests log to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <!-- For programs and tests alike. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
@@ -515,6 +520,12 @@
           <version>3.6.4</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <!-- Newer ones need a newer Maven. -->
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-maven-plugin</artifactId>
           <version>${spring-boot.version}</version>
@@ -563,21 +574,9 @@
             <release>${java.release}</release>
             <testRelease>25</testRelease>
             <parameters>true</parameters>
-            <!-- Forked, because Maven itself may run on another JDK. -->
-            <fork>true</fork>
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
               <!-- Describes each module's settings for the IDE. -->
               <path>
                 <groupId>org.springframework.boot</groupId>
@@ -585,52 +584,7 @@
                 <version>${spring-boot.version}</version>
               </path>
             </annotationProcessorPaths>
-            <compilerArgs>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J${jvm.pages}</arg>
-              <!-- Standard output is for the answers of build/compiler. -->
-              <arg>-J-Xlog:disable</arg>
-              <arg>-J-XX:+DisplayVMOutputToStderr</arg>
-              <!-- The optimising compiler would cost more than it saves within one build. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <!-- Of the compiler's own classes. -->
-              <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-              <arg>-J-XX:-BytecodeVerificationRemote</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-            </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
-                </compilerArgs>
-                <proc>none</proc>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -669,19 +623,32 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>${spotless.version}</version>
+        <configuration>
+          <lineEndings>UNIX</lineEndings>
+          <java>
+            <includes>
+              <include>src/**/*.java</include>
+              <include>additions/**/*.java</include>
+              <!-- It has another parent. -->
+              <include>examples/tested-with-kit/src/**/*.java</include>
+            </includes>
+            <palantirJavaFormat>
+              <version>${palantir-java-format.version}</version>
+            </palantirJavaFormat>
+          </java>
+        </configuration>
         <executions>
           <execution>
-            <id>find-jdk-25</id>
+            <?m2e ignore?>
+            <id>format</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>check</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
-              <!-- Also if Maven itself runs on 25. Otherwise the default java would run the programs that the build starts. -->
-              <useJdk>Never</useJdk>
+              <skip>${format.skip}</skip>
             </configuration>
           </execution>
         </executions>
@@ -695,7 +662,6 @@
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
       </plugin>
       <plugin>
@@ -709,7 +675,6 @@
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
           <trimStackTrace>false</trimStackTrace>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
         <executions>
           <execution>
@@ -724,12 +689,16 @@
   </build>
 
   <profiles>
-    <!-- One compiler process for all modules but those beside it in build/. -->
+    <!-- Error Prone needs the JVM options in .mvn/jvm.config. IntelliJ IDEA would compile without them, so its importer
+         does not see this profile. -->
     <profile>
-      <id>warm-compiler</id>
+      <id>error-prone</id>
       <activation>
+        <property>
+          <name>!idea.maven.embedder.version</name>
+        </property>
         <file>
-          <missing>${basedir}/../compiler/pom.xml</missing>
+          <exists>${maven.multiModuleProjectDirectory}/.mvn/jvm.config</exists>
         </file>
       </activation>
       <build>
@@ -739,8 +708,132 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <compilerId>java</compilerId>
+                <annotationProcessorPaths combine.children="append">
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+                <compilerArgs>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <!-- Only for the javac of a toolchain, which is a process of its own. -->
+                  <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/jvm.config</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J${jvm.pages}</arg>
+                  <arg>-J-Xlog:pagesize=off</arg>
+                </compilerArgs>
               </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
+                      <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
+                      <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
+                    </compilerArgs>
+                    <proc>none</proc>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Where Maven runs on another JDK, an installed JDK 25 compiles and runs the tests. The formatter runs inside Maven,
+         and needs the parser of JDK 25. -->
+    <profile>
+      <id>toolchain</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <properties>
+        <java.executable>java</java.executable>
+        <format.skip>true</format.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>another-jdk</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,26)</version>
+                      <level>WARN</level>
+                      <message>Maven runs on JDK ${java.specification.version}. The build uses a JDK 25, which must be installed, and leaves out the formatter. With JAVA_HOME set to that JDK it checks the format too.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>find-jdk-25</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,26)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The toolchain's javac in one process for all modules, in place of one for each compilation. -->
+    <profile>
+      <id>warm-compiler</id>
+      <activation>
+        <jdk>[17,25)</jdk>
+        <!-- Set by the mvn script, so not in the importer of an IDE. -->
+        <property>
+          <name>env.MAVEN_CMD_LINE_ARGS</name>
+        </property>
+        <!-- Not for build/compiler itself. -->
+        <file>
+          <missing>${basedir}/src/main/java/io/highwater/build/compiler</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.compiler.compilerId>java</maven.compiler.compilerId>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
               <dependencies>
                 <dependency>
                   <groupId>io.highwater</groupId>
@@ -779,43 +872,17 @@
         <excluded.tags/>
       </properties>
     </profile>
-    <!-- A test that is named runs whatever its tier, and a name that selects none fails the build. -->
+    <!-- A test that is named runs whatever its tier. -->
     <profile>
       <id>named-unit-tests</id>
       <activation>
         <property>
           <name>test</name>
         </property>
-        <!-- Not for the parents, which are built before the plugin. -->
-        <file>
-          <exists>${basedir}/src</exists>
-        </file>
       </activation>
       <properties>
         <surefire.excluded.tags/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>io.highwater</groupId>
-            <artifactId>test-names-maven-plugin</artifactId>
-            <version>${project.version}</version>
-            <executions>
-              <execution>
-                <id>named-unit-tests</id>
-                <phase>${test.names.phase}</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <names>${test}</names>
-                  <failIfNoSpecifiedTests>${surefire.failIfNoSpecifiedTests}</failIfNoSpecifiedTests>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <id>named-integration-tests</id>
@@ -823,36 +890,10 @@
         <property>
           <name>it.test</name>
         </property>
-        <!-- Not for the parents, which are built before the plugin. -->
-        <file>
-          <exists>${basedir}/src</exists>
-        </file>
       </activation>
       <properties>
         <failsafe.excluded.tags/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>io.highwater</groupId>
-            <artifactId>test-names-maven-plugin</artifactId>
-            <version>${project.version}</version>
-            <executions>
-              <execution>
-                <id>named-integration-tests</id>
-                <phase>${test.names.phase}</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <names>${it.test}</names>
-                  <failIfNoSpecifiedTests>${failsafe.failIfNoSpecifiedTests}</failIfNoSpecifiedTests>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- The full tier, its random tests with more of their fixed seeds, and the long variants of others. -->
     <profile>

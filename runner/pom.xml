@@ -98,16 +98,32 @@
 
   <build>
     <finalName>runner</finalName>
-    <resources>
-      <!-- Settings that docker compose and the runner share. -->
-      <resource>
-        <directory>${project.basedir}/..</directory>
-        <includes>
-          <include>.env</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
+      <!-- Settings that docker compose and the runner share. Not a resource folder: IDEs refuse one that contains the module. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-settings</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/..</directory>
+                  <includes>
+                    <include>.env</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>buildnumber-maven-plugin</artifactId>

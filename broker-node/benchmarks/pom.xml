@@ -79,7 +79,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.executable}</executable>
                   <commandlineArgs>-cp %classpath "-Dbroker.jar=${project.basedir}/../server/target/broker-server.jar" ${benchmark.options} io.highwater.broker.benchmarks.${benchmark} ${benchmark.arguments}</commandlineArgs>
                 </configuration>
               </execution>

@@ -146,7 +146,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <classpathScope>compile</classpathScope>
               <sourceRoot>${project.build.directory}/generated-sources/messages</sourceRoot>
               <arguments>

@@ -60,7 +60,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.executable}</executable>
                   <commandlineArgs>--add-opens java.base/java.lang=ALL-UNNAMED -cp %classpath io.highwater.broker.simulation.Explore ${simulate}</commandlineArgs>
                 </configuration>
               </execution>

@@ -118,7 +118,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath io.highwater.build.archives.Archives "${project.basedir}/../.." ${project.version} "${settings.localRepository}"</commandlineArgs>
             </configuration>
           </execution>

@@ -162,38 +162,10 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>test-names-maven-plugin</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- As for the modules outside build/: the whole build waits for this one. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerId>java</compilerId>
-        </configuration>
-        <dependencies>
-          <dependency>
-            <groupId>io.highwater</groupId>
-            <artifactId>warm-compiler</artifactId>
-            <version>${project.version}</version>
-          </dependency>
-        </dependencies>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -210,6 +182,7 @@
               <arguments>
                 <argument>${project.basedir}/../..</argument>
                 <argument>${maven.build.timestamp}</argument>
+                <argument>${format.skip}</argument>
               </arguments>
             </configuration>
           </execution>

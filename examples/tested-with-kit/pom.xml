@@ -18,6 +18,7 @@
   <properties>
     <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- In a build of several modules, a test that is named may be in another one. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -80,6 +81,16 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <!-- Only so that mvn spotless:apply works in Highwater's root. A copy does not need it. -->
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <!-- Finds a JDK 25 if Maven runs on another one. -->
       <plugin>

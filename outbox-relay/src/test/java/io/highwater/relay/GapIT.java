@@ -214,7 +214,7 @@ class GapIT {
         createTopic(topic + "_wide");
         database.execute("TRUNCATE outbox_event");
         database.execute(("INSERT INTO outbox_event (id, topic, message_key, type, source, payload) SELECT"
-            + " gen_random_uuid(), '%s_wide', 'k', 'T.v1', '/s', repeat('x', 900000) FROM generate_series(1, 120)")
+                        + " gen_random_uuid(), '%s_wide', 'k', 'T.v1', '/s', repeat('x', 900000) FROM generate_series(1, 120)")
                 .formatted(topic));
         var log = directory.resolve("small.log");
         var small = new ProcessBuilder(

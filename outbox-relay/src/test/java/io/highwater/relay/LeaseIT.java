@@ -71,8 +71,8 @@ class LeaseIT {
                 var statement = other.createStatement()) {
             statement.execute(
                     "SELECT pg_terminate_backend(pid), pg_advisory_lock(classid::bigint << 32 | objid::bigint) FROM"
-                        + " pg_locks JOIN pg_database d ON d.oid = database WHERE locktype = 'advisory' AND datname ="
-                        + " current_database()");
+                            + " pg_locks JOIN pg_database d ON d.oid = database WHERE locktype = 'advisory' AND datname ="
+                            + " current_database()");
             trial.insert(database, "held");
             Trial.awaitWaiting(relay, Link.STANDBY, "another relay");
             assertThat(relay.status().sent()).isZero();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,7 @@ class StartScriptIT {
     void install(@TempDir Path folder) throws IOException {
         home = Files.createDirectory(folder.toRealPath().resolve("my home"));
         Files.writeString(home.resolve("highwater"), Files.readString(Path.of("../highwater")));
-        program("bin/mvn", "echo \"Maven runs on $JAVA_HOME.\"; exit 1");
+        program("bin/mvn", "echo \"Maven runs on $JAVA_HOME.\"; printf '<%s>' \"$@\"; exit 1");
     }
 
     @ParameterizedTest
@@ -51,6 +52,15 @@ class StartScriptIT {
         assertThat(up(Map.of("JAVA_HOME", unfit.toString()))).contains("Maven runs on " + jdk + ".");
     }
 
+    @Test
+    void mavenGetsItsArgumentsUnchanged() throws Exception {
+        Path jdk = java("jdk", "25.0.1", "javac");
+
+        assertThat(run(Map.of("JAVA25_HOME", jdk.toString()), "mvn", "-Dname=a b", "verify")
+                        .lines())
+                .containsExactly("Maven runs on " + jdk + ".", "<-Dname=a b><verify>");
+    }
+
     private Path java(String name, String version, String tool) throws IOException {
         program(name + "/bin/java", "");
         program(name + "/bin/" + tool, "");
@@ -66,10 +76,15 @@ class StartScriptIT {
     }
 
     private String up(Map<String, String> variables) throws IOException, InterruptedException {
+        return run(variables, "up");
+    }
+
+    private String run(Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
         Path output = home.resolve("output");
-        var script = new ProcessBuilder("bash", home.resolve("highwater").toString(), "up")
+        var script = new ProcessBuilder("bash", home.resolve("highwater").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
+        script.command().addAll(List.of(arguments));
         script.environment().clear();
         script.environment().put("HOME", home.toString());
         script.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));

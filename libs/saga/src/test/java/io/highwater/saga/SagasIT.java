@@ -81,8 +81,8 @@ class SagasIT extends BareApplication {
         assertRefused(
                 application(reordered, V2),
                 "This start would strand 2 running sagas of trip version 1, whose steps have changed from [seat"
-                    + " (compensatable), room (compensatable), pay (pivot), ticket (retriable)] to [room"
-                    + " (compensatable), seat (compensatable)]: restore them, and define the new steps as version 3.");
+                        + " (compensatable), room (compensatable), pay (pivot), ticket (retriable)] to [room"
+                        + " (compensatable), seat (compensatable)]: restore them, and define the new steps as version 3.");
 
         JDBC.sql("UPDATE saga_instance SET outline = ''").update();
         assertRefused(application(reordered), "changed from [seat, room, pay, ticket] to [room");

@@ -1,8 +1,5 @@
 package io.highwater.insights.topology;
 
-import io.highwater.insights.model.Durations;
-import io.highwater.insights.model.Sales;
-import io.highwater.insights.model.Totals;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -21,16 +18,16 @@ public final class StateStores {
     /// By customer and order: the half of a saga that waits for the other. The placements are the open orders.
     public static final String HALVES = "halves";
 
-    /// [Sales] in windows of a minute, under the key [#ALL].
+    /// [io.highwater.insights.model.Sales] in windows of a minute, under the key [#ALL].
     public static final String MINUTES = "minutes";
 
     /// By SKU: shipped pieces in windows of a minute.
     public static final String ITEMS = "items";
 
-    /// By outcome: the [Durations] of sagas.
+    /// By outcome: the [io.highwater.insights.model.Durations] of sagas.
     public static final String OUTCOMES = "outcomes";
 
-    /// [Totals] under the key [#ALL].
+    /// [io.highwater.insights.model.Totals] under the key [#ALL].
     public static final String TOTALS = "totals";
 
     public static final String ALL = "all";

@@ -42,6 +42,7 @@ import picocli.CommandLine.UseDefaultConverter;
             ComposeCommand.class,
             TryComposeCommand.class,
             PackageCommand.class,
+            MavenCommand.class,
             SecureContainersCommand.class,
             SecureKubernetesCommand.class,
             HelpCommand.class

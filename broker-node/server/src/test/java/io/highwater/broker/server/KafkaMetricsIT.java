@@ -86,10 +86,10 @@ class KafkaMetricsIT {
                             () -> assertThat(page(cluster.node(1)) + page(cluster.node(2)) + page(cluster.node(3)))
                                     .containsOnlyOnce(
                                             "kafka_consumergroup_lag{consumergroup=\"slow\",topic=\"spread\",partition=\"0\"}"
-                                                + " 1\n")
+                                                    + " 1\n")
                                     .containsOnlyOnce(
                                             "kafka_consumergroup_lag{consumergroup=\"slow\",topic=\"spread\",partition=\"1\"}"
-                                                + " 1\n"));
+                                                    + " 1\n"));
         }
     }
 

@@ -60,8 +60,8 @@ class SettingsTest {
                 "flush.mode | never | one of group-commit, page-cache",
                 "log.cleanup.policy | drop | a list of some of compact, delete",
                 "principal.builder.class | a.B |"
-                    + " org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder (this broker loads"
-                    + " no plug-ins)",
+                        + " org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder (this broker loads"
+                        + " no plug-ins)",
             })
     void whatIsAllowedIsSaid(String key, String value, String allowed) {
         assertThat(broker(key).violation(value)).contains(allowed);

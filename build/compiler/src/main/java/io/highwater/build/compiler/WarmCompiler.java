@@ -63,6 +63,8 @@ public final class WarmCompiler extends AbstractCompiler {
         config.getCustomCompilerArgumentsAsMap().keySet().stream()
                 .filter(argument -> argument.startsWith(JVM_OPTION))
                 .forEach(option -> command.add(option.substring(JVM_OPTION.length())));
+        // Standard output is for the worker's answers.
+        command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
         // javac loads its plug-ins anew for each compilation, unless it finds them on its own class path.
         var classPath = new ArrayList<>(List.of(WorkerProcess.ownClasses()));
         if (config.getProcessorPathEntries() != null) {

@@ -12,13 +12,18 @@ import java.util.TreeMap;
 
 /// Counts the tests of a build, with one line for each reason to skip some, and names what is left to the full tier.
 public final class Summary {
+    private static final String FORMAT_NOT_CHECKED =
+            "This build left out the formatter. It runs with Maven on JDK 25: ./highwater mvn spotless:check\n";
+
     private Summary() {}
 
-    /// @param arguments the checkout, and when the build began (ISO 8601)
+    /// @param arguments the checkout, when the build began (ISO 8601), and whether it left out the formatter
     public static void main(String[] arguments) throws IOException {
         Path checkout = Path.of(arguments[0]).toRealPath();
         List<TestCase> tests = Reports.read(checkout, Instant.parse(arguments[1]));
-        String summary = of(tests) + FullTier.left(checkout, tests);
+        String summary = of(tests)
+                + FullTier.left(checkout, tests)
+                + (Boolean.parseBoolean(arguments[2]) ? FORMAT_NOT_CHECKED : "");
         // Printed when Maven ends, below its list of modules, which fills a screen. By then this thread's
         // group is gone.
         ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();

@@ -12,7 +12,8 @@ public final class DuplicateNodeException extends RuntimeException {
     /// The id votes already, from another disk.
     DuplicateNodeException(ReplicaKey voter) {
         super(("node.id = %s already votes in the quorum, with the directory %s: if that node is alive, give this one"
-            + " another id; if its disk is lost, take it out first with kafka-metadata-quorum remove-controller")
+                        + " another id; if its disk is lost, take it out first with kafka-metadata-quorum"
+                        + " remove-controller")
                 .formatted(voter.id(), voter.directoryId()));
     }
 }
