@@ -279,10 +279,22 @@
         <excluded.tags/>
       </properties>
       <dependencies>
-        <!-- It builds the archives. -->
         <dependency>
           <groupId>io.highwater</groupId>
-          <artifactId>archives</artifactId>
+          <artifactId>broker-archive</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.highwater</groupId>
+          <artifactId>platform-archive</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -9,121 +9,71 @@
   </parent>
 
   <artifactId>archives</artifactId>
+  <packaging>pom</packaging>
   <name>Highwater :: Build :: Archives</name>
   <description>The platform and the broker, each in an archive that needs only a Java runtime</description>
 
-  <dependencies>
-    <!-- What the broker's jar contains: its libraries are named in the licence notices. -->
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>broker-server</artifactId>
-    </dependency>
-    <!-- The others only have to be built before. -->
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>apache-kafka-testing</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>order-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>inventory-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>payment-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>saga-orchestrator</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>notification-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>outbox-relay</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>order-insights</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>console</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>connect-worker</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>application-host</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>runner</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-  </dependencies>
+  <modules>
+    <module>broker</module>
+    <module>platform</module>
+  </modules>
+
+  <properties>
+    <checkout>${project.basedir}/../../..</checkout>
+  </properties>
 
   <build>
-    <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>build-archives</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.executable}</executable>
-              <commandlineArgs>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classpath io.highwater.build.archives.Archives "${project.basedir}/../.." ${project.version} "${settings.localRepository}"</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <!-- Newer ones need a newer Maven. -->
+          <version>2.7.1</version>
+          <executions>
+            <execution>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <acceptPomPackaging>true</acceptPomPackaging>
+            <excludedScopes>test</excludedScopes>
+            <excludedGroups>io.highwater</excludedGroups>
+            <!-- They have no classes, and Spring Boot does not pack them. -->
+            <excludedArtifacts>spring-boot-starter</excludedArtifacts>
+            <failOnMissing>true</failOnMissing>
+            <force>true</force>
+            <fileTemplate>${project.basedir}/../notices.ftl</fileTemplate>
+            <thirdPartyFilename>NOTICES</thirdPartyFilename>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.8.0</version>
+          <executions>
+            <execution>
+              <phase>package</phase>
+              <goals>
+                <goal>single</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <descriptors>assembly.xml</descriptors>
+            <formats>tar.gz</formats>
+            <tarLongFileMode>posix</tarLongFileMode>
+            <outputDirectory>${project.basedir}/../target</outputDirectory>
+            <!-- Files keep their real times, by which the platform sees that its AOT cache is of an older jar. -->
+            <outputTimestamp>-</outputTimestamp>
+            <appendAssemblyId>false</appendAssemblyId>
+            <attach>false</attach>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 </project>

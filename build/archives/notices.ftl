@@ -1,3 +1,11 @@
+Highwater contains these libraries, a few of them in a second version too.
+The folder licenses has the licence and notice files that lie in their jars.
+
+<#list dependencyMap as entry>
+<#assign library = entry.getKey()>
+${library.artifactId}-${library.version}: <#list library.licenses as license>${license.name!}<#if license.url??> ${license.url}</#if><#sep>; </#list>
+</#list>
+<#if dependencyMap?filter(entry -> entry.getKey().artifactId?starts_with("embedded-"))?has_content>
 
 ====================================================================================================
 PostgreSQL (a program in embedded-postgres-binaries)
@@ -56,3 +64,4 @@ LOSS OF USE, DATA, OR PROFITS; OR BUSINESS INTERRUPTION) HOWEVER CAUSED AND ON
 ANY THEORY OF LIABILITY, WHETHER IN CONTRACT, STRICT LIABILITY, OR TORT
 (INCLUDING NEGLIGENCE OR OTHERWISE) ARISING IN ANY WAY OUT OF THE USE OF THIS
 SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.
+</#if>
