@@ -99,9 +99,10 @@
     <zipkin-exporter.version>1.64.0</zipkin-exporter.version>
     <zstd.version>1.5.7-17</zstd.version>
 
-    <!-- The JVMs of tests live for a minute, and spend much of it on loading classes. Modules may add arguments. -->
+    <!-- The JVMs of tests live for a minute, and spend much of it on loading classes. Modules may add arguments.
+         Each one that loads Mockito's agent would print a warning about class sharing. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
-    <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+    <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:-PrintWarnings -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
     <!-- Tests that hang fail their module after this time. 0 is no limit. -->
     <test.module.seconds>1800</test.module.seconds>
     <!-- Tests with the tag full run only in the full tier, or by name. Not Surefire's property excludedGroups,
@@ -844,6 +845,23 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- VS Code and Eclipse. -->
+    <profile>
+      <id>m2e</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- They have one language level for a module and its tests. -->
+        <libraries.java.release>25</libraries.java.release>
+      </properties>
+      <build>
+        <!-- They compile all the time, even code with errors. Maven must not pack those classes. -->
+        <directory>${project.basedir}/target/m2e</directory>
       </build>
     </profile>
     <!-- A build starts a hundred JVMs. With huge pages each takes far fewer page faults; only Linux has the option. -->

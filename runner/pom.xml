@@ -150,6 +150,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>class-path-of-the-jar</id>
             <phase>package</phase>
             <goals>

@@ -12,6 +12,11 @@
   <name>Highwater :: Broker :: Protocol</name>
   <description>Bytes with meaning: wire primitives, generated messages, record batches, error codes</description>
 
+  <properties>
+    <!-- The same folder for an IDE that has a build directory of its own. -->
+    <generated.messages>${project.basedir}/target/generated-sources/messages</generated.messages>
+  </properties>
+
   <dependencies>
     <!-- Needed only during the build. -->
     <dependency>
@@ -92,6 +97,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>unpack-specifications</id>
             <phase>generate-sources</phase>
             <goals>
@@ -140,6 +146,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>generate-messages</id>
             <phase>generate-sources</phase>
             <goals>
@@ -148,20 +155,36 @@
             <configuration>
               <executable>${java.executable}</executable>
               <classpathScope>compile</classpathScope>
-              <sourceRoot>${project.build.directory}/generated-sources/messages</sourceRoot>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>io.highwater.broker.protocol.generator.GenerateProtocol</argument>
-                <argument>${project.build.directory}/generated-sources/messages</argument>
+                <argument>${generated.messages}</argument>
                 <argument>${project.build.directory}/specifications/clients/common/message</argument>
                 <argument>${project.build.directory}/specifications/metadata/common/metadata</argument>
                 <argument>${project.build.directory}/specifications/groups/common/message</argument>
                 <argument>${project.build.directory}/specifications/transactions/common/message</argument>
                 <argument>${project.build.directory}/specifications/shares/common/message</argument>
               </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- IDEs take source folders from this plugin. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${generated.messages}</source>
+              </sources>
             </configuration>
           </execution>
         </executions>

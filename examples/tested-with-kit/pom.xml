@@ -99,6 +99,7 @@
         <version>3.3.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -113,7 +114,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skipTests>${skipTests}</skipTests>
-          <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-Xmx512m -XX:-PrintWarnings -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -52,6 +52,20 @@
       <artifactId>highwater-saga</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the tutorial: one of its additions belongs to the orchestrator. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>saga-orchestrator</artifactId>
+      <version>${project.version}</version>
+      <classifier>classes</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>platform-testing</artifactId>
@@ -71,31 +85,23 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
-      <!-- Only for the tutorial: the tests compile its additions, with the orchestrator into which one is copied. -->
+      <!-- Only for the tutorial: the tests compile its additions. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-testCompile</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/additions/inventory-service</root>
-                <root>${project.basedir}/additions/saga-orchestrator</root>
-                <root>${project.basedir}/../../saga-orchestrator/src/main/java</root>
-              </compileSourceRoots>
+              <sources>
+                <source>additions/inventory-service</source>
+                <source>additions/saga-orchestrator</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Tests cannot load classes from the executable jar. -->
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-        </configuration>
       </plugin>
     </plugins>
   </build>

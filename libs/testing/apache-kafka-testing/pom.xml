@@ -177,6 +177,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e execute?>
             <id>where-the-published-jars-are</id>
             <phase>generate-resources</phase>
             <goals>

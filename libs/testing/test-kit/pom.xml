@@ -181,6 +181,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>isolated-jars</id>
             <phase>prepare-package</phase>
             <goals>
@@ -239,4 +240,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- VS Code and Eclipse make no jars, so they take those that Maven has packed. -->
+    <profile>
+      <id>m2e</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <resources>
+          <resource>
+            <directory>src/main/resources</directory>
+          </resource>
+          <resource>
+            <directory>target/classes</directory>
+            <includes>
+              <include>META-INF/highwater-test-kit/*.jar</include>
+            </includes>
+          </resource>
+        </resources>
+      </build>
+    </profile>
+  </profiles>
 </project>

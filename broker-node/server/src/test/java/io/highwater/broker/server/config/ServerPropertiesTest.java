@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import scala.jdk.javaapi.CollectionConverters;
 
 /// Files of Apache Kafka from 2.8 on, read by this broker and by Apache Kafka itself.
 class ServerPropertiesTest {
@@ -107,7 +108,8 @@ class ServerPropertiesTest {
 
     private static void requireSameValues(BrokerConfig ours, KafkaConfig kafkas) {
         assertThat(ours.get(Settings.NODE_ID)).isEqualTo(kafkas.nodeId());
-        assertThat(ours.isBroker()).isEqualTo(kafkas.processRoles().contains(ProcessRole.BrokerRole));
+        assertThat(ours.isBroker())
+                .isEqualTo(CollectionConverters.asJava(kafkas.processRoles()).contains(ProcessRole.BrokerRole));
         ours.written().forEach((key, value) -> {
             if (!KafkaConfig.configDef().names().contains(key)) {
                 return;

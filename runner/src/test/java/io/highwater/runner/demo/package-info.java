@@ -1,4 +1,0 @@
-@NullMarked
-package io.highwater.runner.demo;
-
-import org.jspecify.annotations.NullMarked;

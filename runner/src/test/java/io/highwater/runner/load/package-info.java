@@ -1,4 +1,0 @@
-@NullMarked
-package io.highwater.runner.load;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.highwater.runner.program;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.highwater.runner.rebalance;
-
-import org.jspecify.annotations.NullMarked;

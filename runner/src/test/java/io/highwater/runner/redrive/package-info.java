@@ -1,4 +1,0 @@
-@NullMarked
-package io.highwater.runner.redrive;
-
-import org.jspecify.annotations.NullMarked;
