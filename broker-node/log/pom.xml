@@ -12,11 +12,6 @@
   <name>Highwater :: Broker :: Log</name>
   <description>Bytes on disk: segments, indexes, recovery, retention, producer state, leader epochs</description>
 
-  <properties>
-    <!-- Lets the simulation see the simulated disk in VS Code and Eclipse, which hide test classes from other code. -->
-    <m2e.disableTestClasspathFlag>true</m2e.disableTestClasspathFlag>
-  </properties>
-
   <!-- All parts of the test oracle need one Kafka version. Spring Boot would select its own. -->
   <dependencyManagement>
     <dependencies>

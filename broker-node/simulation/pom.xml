@@ -12,6 +12,10 @@
   <name>Highwater :: Broker :: Simulation</name>
   <description>Whole clusters on one thread, in virtual time, from one seed, with faults and checkers</description>
 
+  <properties>
+    <main.sources>src/main/java</main.sources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>
@@ -27,6 +31,7 @@
   </dependencies>
 
   <build>
+    <sourceDirectory>${main.sources}</sourceDirectory>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -62,6 +67,38 @@
                 <configuration>
                   <executable>${java.executable}</executable>
                   <commandlineArgs>--add-opens java.base/java.lang=ALL-UNNAMED -cp %classpath io.highwater.broker.simulation.Explore ${simulate}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- VS Code and Eclipse show a test jar only to tests. For them, the whole module is test code. -->
+    <profile>
+      <id>m2e</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <properties>
+        <main.sources>none</main.sources>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/main/java</source>
+                  </sources>
                 </configuration>
               </execution>
             </executions>
