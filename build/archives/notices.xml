@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Here and in the assemblies every mode is stated: a checkout may have lost its run bits, or be closed to other users. -->
+<!-- Here and in the assemblies modes are stated: a checkout may have lost its run bits, or be closed to other users. -->
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
@@ -15,6 +15,17 @@
       <fileMode>0644</fileMode>
     </file>
   </files>
+  <fileSets>
+    <!-- Only the folder, for its mode. -->
+    <fileSet>
+      <directory>.</directory>
+      <outputDirectory>.</outputDirectory>
+      <excludes>
+        <exclude>*/**</exclude>
+      </excludes>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+  </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>licenses/${artifact.artifactId}-${artifact.version}</outputDirectory>

@@ -15,22 +15,31 @@
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
-    <file>
-      <source>lib/find-java.sh</source>
-      <outputDirectory>lib</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>config/server.properties</source>
-      <outputDirectory>config</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>.</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>config/</include>
+        <include>lib/</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <!-- Only the folder, for its mode. -->
+    <fileSet>
+      <directory>.</directory>
+      <outputDirectory>lib/kafka-tools</outputDirectory>
+      <excludes>
+        <exclude>*/**</exclude>
+      </excludes>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

@@ -11,10 +11,6 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>${checkout}/.env</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>${checkout}/broker-node/server/target/broker-server.jar</source>
       <outputDirectory>programs</outputDirectory>
       <fileMode>0644</fileMode>
@@ -43,13 +39,16 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${checkout}/infrastructure</directory>
-      <outputDirectory>infrastructure</outputDirectory>
+      <directory>${checkout}</directory>
+      <outputDirectory>.</outputDirectory>
       <includes>
-        <include>java/</include>
-        <include>postgres/init.sql</include>
-        <include>postgres/postgresql.conf</include>
-        <include>redis/redis.conf</include>
+        <include>.env</include>
+        <include>infrastructure</include>
+        <include>infrastructure/java/</include>
+        <include>infrastructure/postgres</include>
+        <include>infrastructure/postgres/init.sql</include>
+        <include>infrastructure/postgres/postgresql.conf</include>
+        <include>infrastructure/redis/</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -58,7 +58,11 @@ class BrokerArchiveIT {
     private ProcessBuilder script(String name, String... arguments) {
         var command = new ArrayList<>(List.of(home.resolve("bin").resolve(name).toString()));
         command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command).directory(home.toFile()).inheritIO();
+        var builder = new ProcessBuilder(command)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        home.resolve("scripts.log").toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
     }
