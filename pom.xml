@@ -621,6 +621,23 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <id>error-prone-is-on</id>
+            <phase>verify</phase>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireActiveProfile>
+                  <profiles>error-prone</profiles>
+                  <level>WARN</level>
+                  <message>This build leaves out Error Prone and NullAway. They need Maven to find .mvn/jvm.config: start it inside the checkout.</message>
+                </requireActiveProfile>
+              </rules>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -636,6 +653,12 @@
               <!-- It has another parent. -->
               <include>examples/tested-with-kit/src/**/*.java</include>
             </includes>
+            <!-- The formatter would wrap a long line of a /// comment too, but leave the slashes off the rest. -->
+            <replaceRegex>
+              <name>wrap-documentation-comments</name>
+              <searchRegex>(^(?=.{121}) *///|\G(?!\A)(?=.{101}))( +\S.{0,96})(?= \S)</searchRegex>
+              <replacement>$1$2&#10;///</replacement>
+            </replaceRegex>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>
