@@ -12,6 +12,11 @@
   <name>Highwater :: Broker :: Compatibility</name>
   <description>Unmodified clients and tools of others against the packaged broker, run as a process of its own</description>
 
+  <properties>
+    <!-- All classes of this module are tests. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <!-- Makes Maven build the runnable jar first. The tests start it as users do. -->
     <dependency>
