@@ -51,7 +51,8 @@
     <!-- For the programs that the build starts. -->
     <java.executable>${java.home}/bin/java</java.executable>
     <oldest.maven.version>3.8.7</oldest.maven.version>
-    <format.skip>false</format.skip>
+    <!-- Checked where Error Prone is: not in a project elsewhere that has this POM as its parent. -->
+    <format.skip>true</format.skip>
     <!-- Applications set it to false, so that spring-boot:run with -am passes over their libraries. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- Only the libraries, the broker and this POM are published. -->
@@ -725,6 +726,9 @@
           <exists>${maven.multiModuleProjectDirectory}/.mvn/jvm.config</exists>
         </file>
       </activation>
+      <properties>
+        <format.skip>false</format.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
