@@ -1,5 +1,9 @@
 highwater:
   database: notifications
+  outbox:
+    read-back: true
+  listener:
+    handler-timeout: 5m
   jdbc:
     metrics: true
   rest:

@@ -17,8 +17,11 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Remembers the messages a consumer has handled, in the transaction that handles them. Source and id together name a
@@ -34,8 +37,10 @@ public final class Inbox {
             List.of("io/highwater/outbox/schema/1-inbox.sql", "io/highwater/outbox/schema/2-inbox-sources.sql"),
             1,
             List.of(
-                    new Schema.Mark(1, "inbox_message", "consumer", "message_id", "inbox_message_received_at"),
+                    new Schema.Mark(1, "inbox_message", "consumer", "message_id", "a unique key with message_id"),
                     new Schema.Mark(2, "inbox_message", "source")));
+
+    private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
     private static final int MAX_CONSUMER_CHARS = 64;
     private static final int MAX_SOURCE_CHARS = 256;
@@ -54,7 +59,7 @@ public final class Inbox {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
-    private volatile boolean storesSources;
+    private final AtomicReference<SourceColumn> sourceColumn = new AtomicReference<>(SourceColumn.MISSING);
 
     public Inbox(JdbcClient jdbc) {
         this(jdbc, Tables.DEFAULT);
@@ -140,11 +145,26 @@ public final class Inbox {
                 .update();
     }
 
+    private enum SourceColumn {
+        MISSING,
+        OF_THE_LIBRARY,
+        /// Its values would make a repetition look like a message from another source.
+        OF_THE_APPLICATION
+    }
+
     private boolean storesSources() {
-        if (!storesSources) {
-            storesSources = catalog.versionOf(SCHEMA) > 1;
+        if (sourceColumn.get() == SourceColumn.MISSING && catalog.versionOf(SCHEMA) > 1) {
+            if (catalog.hasPlainColumn(SCHEMA.table(), "source", "character varying(256)")) {
+                sourceColumn.set(SourceColumn.OF_THE_LIBRARY);
+            } else if (sourceColumn.compareAndSet(SourceColumn.MISSING, SourceColumn.OF_THE_APPLICATION)) {
+                LOG.warn(
+                        "The column source of {} is not the one of {}, so only ids tell messages apart. If two"
+                                + " producers may use one id, rename it, apply the script, and start again.",
+                        tables.nameOf(SCHEMA.table()),
+                        SCHEMA.scripts().get(1));
+            }
         }
-        return storesSources;
+        return sourceColumn.get() == SourceColumn.OF_THE_LIBRARY;
     }
 
     /// Stores the messages whose `place` is free and that are not in their `otherPlace`, and returns them.

@@ -2,36 +2,67 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Encodes payloads, and refuses those that would become dead letters.
+/// Encodes payloads, and finds those that a listener could not read as the same class.
 ///
 /// Thread-safety: any thread.
 public final class PayloadWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(PayloadWriter.class);
+
     private final JsonMapper json;
     private final @Nullable PayloadReader reader;
+    private final boolean refuses;
+    private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
 
-    /// @param readBack whether each payload must pass the [PayloadReader]
+    /// Writes every payload, and warns once for each class that does not pass the [PayloadReader].
+    public PayloadWriter(JsonMapper json) {
+        this(json, new PayloadReader(json), false);
+    }
+
+    /// @param readBack whether each payload must pass the [PayloadReader]; if not, none is read
     public PayloadWriter(JsonMapper json, boolean readBack) {
+        this(json, readBack ? new PayloadReader(json) : null, readBack);
+    }
+
+    private PayloadWriter(JsonMapper json, @Nullable PayloadReader reader, boolean refuses) {
         this.json = json;
-        this.reader = readBack ? new PayloadReader(json) : null;
+        this.reader = reader;
+        this.refuses = refuses;
     }
 
     /// @param type its name on the wire
-    /// @throws IllegalArgumentException when it cannot be read back
+    /// @throws IllegalArgumentException when it must be read back, and cannot
     String write(Object payload, String type) {
         var text = json.writeValueAsString(payload);
-        if (reader != null) {
+        if (reader != null && !warnedOf.contains(payload.getClass())) {
             try {
                 reader.read(text.getBytes(UTF_8), type, payload.getClass());
-            } catch (UndecodableMessageException e) {
-                throw new IllegalArgumentException(
-                        "no listener could read this message as its class (see highwater.outbox.read-back): "
-                                + e.getMessage(),
-                        e);
+            } catch (RuntimeException | StackOverflowError e) { // also from the application's deserializers
+                report(payload.getClass(), type, e);
             }
         }
         return text;
+    }
+
+    private void report(Class<?> unreadable, String type, Throwable cause) {
+        if (refuses) {
+            throw new IllegalArgumentException(
+                    "no listener could read this message as its class (see highwater.outbox.read-back): "
+                            + cause.getMessage(),
+                    cause);
+        }
+        if (warnedOf.add(unreadable)) {
+            LOG.warn(
+                    "{} is published, but a listener could not read it as {} (see highwater.outbox.read-back): {}",
+                    type,
+                    unreadable.getName(),
+                    LogText.of(cause.getMessage()));
+        }
     }
 }

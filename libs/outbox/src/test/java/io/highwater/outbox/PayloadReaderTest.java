@@ -19,10 +19,17 @@ import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 class PayloadReaderTest {
@@ -117,13 +124,42 @@ class PayloadReaderTest {
     }
 
     @Test
-    void whatCannotBeReadBackIsWrittenOnlyOnRequest() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void whatCannotBeReadBackIsWrittenWithOneWarningForItsType(CapturedOutput log) {
+        var writer = new PayloadWriter(json);
+
+        for (var round = 0; round < 2; round++) {
+            assertThat(writer.write(new Drawing(new Circle(1)), "Drawing.v1")).contains("radius");
+            assertThat(writer.write(new Label("a"), "Label.v1")).contains("text");
+            writer.write(new Circle(1), "Circle.v1");
+        }
+
+        assertThat(log)
+                .containsOnlyOnce("Drawing.v1 is published")
+                .containsOnlyOnce("Label.v1 is published")
+                .doesNotContain("Circle.v1");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void onRequestItIsRefusedOrNotChecked(CapturedOutput log) {
         var payload = new Drawing(new Circle(1));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new PayloadWriter(json, true).write(payload, "Drawing.v1"))
                 .withMessageContaining("Shape");
         assertThat(new PayloadWriter(json, false).write(payload, "Drawing.v1")).contains("radius");
+        assertThat(log).doesNotContain("Drawing.v1");
+    }
+
+    @JsonDeserialize(using = NeverRead.class)
+    record Label(String text) {}
+
+    static class NeverRead extends ValueDeserializer<Label> {
+        @Override
+        public Label deserialize(JsonParser parser, DeserializationContext context) {
+            throw new UnsupportedOperationException();
+        }
     }
 
     private static Envelope message(String payload) {

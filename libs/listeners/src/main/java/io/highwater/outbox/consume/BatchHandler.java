@@ -61,6 +61,7 @@ final class BatchHandler {
             ListenerTransactions transactions,
             OutageProbe probe,
             OutageLog outages,
+            OtherServers otherServers,
             ObservationRegistry observations,
             LogKeys logKeys) {}
 
@@ -68,6 +69,14 @@ final class BatchHandler {
     @FunctionalInterface
     interface Call {
         void handle(ConsumerRecord<byte[], byte[]> record, Object message, Envelope envelope);
+    }
+
+    String group() {
+        return group;
+    }
+
+    Routes routes() {
+        return routes;
     }
 
     /// @throws RecordFailure unless all records have taken effect
@@ -140,6 +149,9 @@ final class BatchHandler {
                 throw new RecordFailure.Outage(first, e);
             }
             surroundings.outages().up();
+            if (surroundings.otherServers().explain(e)) {
+                throw new RecordFailure.OutageElsewhere(first, e);
+            }
             throw new RecordFailure.Defect(first, e);
         } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
             throw new RecordFailure.Defect(first, e);

@@ -6,25 +6,35 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// What a container calls: has a batch handled while the consumer stays in its group, and notes whether it goes on.
-record BatchListener(BatchHandler batches, HandlerTimeout timeout, ConsumerLag lag, Backlog backlog) {
+record BatchListener(
+        BatchHandler batches, HandlerTimeout timeout, OtherServers otherServers, ConsumerLag lag, Backlog backlog) {
     void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Call call) {
         try {
             GroupMembership.keepDuring(() -> batches.handle(records, call), consumer, timeout);
-            lag.goesOn();
+            goesOn();
             backlog.handled(records.size());
         } catch (RecordFailure.Outage e) {
+            if (e instanceof RecordFailure.OutageElsewhere) {
+                otherServers.down(batches.group(), e);
+            }
             lag.pausedBefore(records.subList(records.indexOf(e.getRecord()), records.size()), consumer);
             throw e;
         } catch (RecordFailure.Defect e) {
-            lag.goesOn();
+            goesOn();
             throw e;
         }
     }
 
     /// The records that waited for the end of an outage may have gone to another instance, with their partitions.
     void onIdle(Consumer<?, ?> consumer) {
+        otherServers.up();
         if (lag.isPaused(consumer) && batches.recover()) {
             lag.goesOn();
         }
+    }
+
+    private void goesOn() {
+        otherServers.up();
+        lag.goesOn();
     }
 }

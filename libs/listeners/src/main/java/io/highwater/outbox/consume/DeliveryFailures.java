@@ -112,6 +112,9 @@ public final class DeliveryFailures {
             if (isContention(thrown) && attempt == 1) {
                 return;
             }
+            if (causes(thrown).anyMatch(RecordFailure.OutageElsewhere.class::isInstance)) {
+                return; // OtherServers has logged it.
+            }
             if (isOutage(thrown)) {
                 outages.down(reason(causeOf(thrown)));
             } else if (!isUndecodable(causeOf(thrown))) {

@@ -3,6 +3,7 @@ package io.highwater.outbox.consume;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -18,12 +19,17 @@ import org.springframework.transaction.TransactionTimedOutException;
 final class HandlerTimeout {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerTimeout.class);
 
+    private static final Duration WARN_AFTER = Duration.ofMinutes(5);
+
     private final Duration limit;
+    private final boolean aborts;
     private final LongSupplier nowNs;
     private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
 
-    HandlerTimeout(Duration limit, LongSupplier nowNs) {
-        this.limit = limit;
+    /// @param limit null to only report slow handlers
+    HandlerTimeout(@Nullable Duration limit, LongSupplier nowNs) {
+        this.limit = Objects.requireNonNullElse(limit, WARN_AFTER);
+        this.aborts = limit != null;
         this.nowNs = nowNs;
     }
 
@@ -39,7 +45,14 @@ final class HandlerTimeout {
     /// @return whether it is
     boolean abortIfOverdue(Thread thread) {
         var run = runs.get(thread);
-        return run != null && run.hasTaken(limit) && run.abort();
+        if (run == null || !run.hasTaken(limit)) {
+            return false;
+        }
+        if (aborts) {
+            return run.abort();
+        }
+        run.warnOnce();
+        return false;
     }
 
     /// Handlers that have used a tenth of their time.
@@ -53,7 +66,7 @@ final class HandlerTimeout {
     /// Handlers that are past the limit and have not returned, by group.
     Map<String, String> hanging() {
         return runs.values().stream()
-                .filter(run -> run.hasTaken(limit))
+                .filter(run -> aborts && run.hasTaken(limit))
                 .collect(Collectors.toMap(
                         run -> run.group, run -> "a handler hangs: " + run.describe(), (one, other) -> one));
     }
@@ -66,6 +79,7 @@ final class HandlerTimeout {
         private final String subject;
         private @Nullable Backend backend;
         private @Nullable TransactionTimedOutException timedOut;
+        private boolean warned;
         private boolean closed;
 
         private Run(String group, String subject) {
@@ -102,8 +116,20 @@ final class HandlerTimeout {
         }
 
         private String describe() {
-            return "%s has taken %s s, and highwater.listener.handler-timeout is %s s"
-                    .formatted(subject, elapsed().toSeconds(), limit.toSeconds());
+            return "%s has taken %s s, and highwater.listener.handler-timeout is %s"
+                    .formatted(subject, elapsed().toSeconds(), aborts ? limit.toSeconds() + " s" : "not set");
+        }
+
+        private synchronized void warnOnce() {
+            if (!warned && !closed) {
+                warned = true;
+                var place = new Throwable(describe());
+                place.setStackTrace(thread.getStackTrace());
+                LOG.atWarn()
+                        .addKeyValue("group", group)
+                        .setCause(place)
+                        .log("a handler may hang in the group {}", group);
+            }
         }
 
         private synchronized boolean abort() {

@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -10,6 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param attempts             How often a handler that throws gets a message before it goes to the dead letter topic.
 /// @param concurrency          Consumers of each listener. They share its partitions.
 /// @param handlerTimeout       How long the transaction of a batch may take before it is aborted. At least a second.
+///                             By default there is no limit, and a warning after five minutes.
+/// @param waitForOtherServers  Whether a message waits while another server of its handler is down, such as a second
+///                             database. Otherwise that uses up its attempts.
 /// @param logFields            Fields of messages that are put into the MDC while a message is handled.
 /// @param correlationLogKey    Key of the correlation id in the MDC.
 /// @param createDeclaredTopics Whether all NewTopic beans are created as soon as a broker answers, not only the topics
@@ -21,7 +25,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record ListenerSettings(
         @DefaultValue("4") int attempts,
         @DefaultValue("1") int concurrency,
-        @DefaultValue("5m") Duration handlerTimeout,
+        @Nullable Duration handlerTimeout,
+        @DefaultValue("true") boolean waitForOtherServers,
         @DefaultValue List<String> logFields,
         @DefaultValue("correlationId") String correlationLogKey,
         @DefaultValue("false") boolean createDeclaredTopics,
@@ -32,7 +37,7 @@ record ListenerSettings(
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");
         }
-        if (handlerTimeout.toSeconds() < 1) {
+        if (handlerTimeout != null && handlerTimeout.toSeconds() < 1) {
             throw new IllegalArgumentException("highwater.listener.handler-timeout must be at least 1s");
         }
         logFields = List.copyOf(logFields);

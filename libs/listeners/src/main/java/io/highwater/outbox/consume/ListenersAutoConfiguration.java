@@ -148,6 +148,7 @@ public final class ListenersAutoConfiguration {
                 // A URL may have a password among its parameters.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
                         .split("\\?")[0]),
+                new OtherServers(settings.waitForOtherServers()),
                 observations.getIfUnique(() -> ObservationRegistry.NOOP),
                 new LogKeys(settings.logFields(), settings.correlationLogKey()));
     }
@@ -237,7 +238,10 @@ public final class ListenersAutoConfiguration {
         ListenersHealth listenersHealthIndicator(
                 Subscriptions subscriptions, BatchHandler.Surroundings surroundings, HandlerTimeout timeout) {
             return new ListenersHealth(
-                    subscriptions, timeout, List.of(subscriptions.outages(), surroundings.outages()));
+                    subscriptions,
+                    timeout,
+                    List.of(subscriptions.outages(), surroundings.outages()),
+                    surroundings.otherServers());
         }
     }
 }

@@ -2,17 +2,19 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.outage.OutageLog;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/// Down while a listener does not run or hangs: the application answers, but hears nothing. `WAITING` while the broker
-/// or the database is down or a handler is slow, which ends by itself and leaves the application's status as it is.
+/// Down while a listener does not run or hangs: the application answers, but hears nothing. `WAITING` while a server
+/// is down or a handler is slow, which ends by itself and leaves the application's status as it is.
 /// Not part of readiness.
 ///
 /// @param outages of what the listeners need
-record ListenersHealth(Subscriptions subscriptions, HandlerTimeout timeout, List<OutageLog> outages)
+record ListenersHealth(
+        Subscriptions subscriptions, HandlerTimeout timeout, List<OutageLog> outages, OtherServers otherServers)
         implements HealthIndicator {
     private static final Status WAITING = new Status("WAITING");
 
@@ -25,8 +27,11 @@ record ListenersHealth(Subscriptions subscriptions, HandlerTimeout timeout, List
                     .withDetail("reasons", stopped)
                     .build();
         }
-        var awaited = Stream.concat(
-                        outages.stream().flatMap(outage -> outage.waitingFor().stream()), timeout.slow().stream())
+        var awaited = Stream.of(
+                        outages.stream().flatMap(outage -> outage.waitingFor().stream()),
+                        otherServers.waitingFor().stream(),
+                        timeout.slow().stream())
+                .flatMap(Function.identity())
                 .toList();
         return awaited.isEmpty()
                 ? Health.up().build()

@@ -5,7 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -44,7 +46,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private final Backlog backlog;
     private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
-    private final List<MessageListenerContainer> typed = new ArrayList<>();
+    private final Map<MessageListenerContainer, Routes> typed = new LinkedHashMap<>();
     private @Nullable ApplicationContext application;
 
     /// @param concurrency consumers of each listener
@@ -64,8 +66,8 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     }
 
     /// Also those that the application starts itself.
-    List<MessageListenerContainer> typedContainers() {
-        return List.copyOf(typed);
+    Map<MessageListenerContainer, Routes> typedContainers() {
+        return new LinkedHashMap<>(typed);
     }
 
     /// Containers that are to be started as soon as their topics are there.
@@ -150,6 +152,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return new BatchListener(
                 new BatchHandler(group, routes, surroundings, preparation),
                 surroundings.transactions().timeout(),
+                surroundings.otherServers(),
                 new ConsumerLag(),
                 backlog);
     }
@@ -178,7 +181,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
         IdlePositions.commitFor(container, COMMIT_PERIOD, listener);
         listener.lag().register(container, meters);
-        typed.add(container);
+        typed.put(container, listener.batches().routes());
         if (container.isAutoStartup()) {
             container.setAutoStartup(false);
             waiting.add(container);

@@ -12,13 +12,20 @@ abstract sealed class RecordFailure extends BatchListenerFailedException {
     }
 
     /// The database or the broker is down. The record waits.
-    static final class Outage extends RecordFailure {
+    static sealed class Outage extends RecordFailure {
         Outage(ConsumerRecord<?, ?> record, Throwable cause) {
             super(record, cause);
         }
     }
 
-    /// They answer, so this uses up one of the record's attempts.
+    /// One of the [OtherServers] is down.
+    static final class OutageElsewhere extends Outage {
+        OutageElsewhere(ConsumerRecord<?, ?> record, Throwable cause) {
+            super(record, cause);
+        }
+    }
+
+    /// The servers answer, so this uses up one of the record's attempts.
     static final class Defect extends RecordFailure {
         Defect(ConsumerRecord<?, ?> record, Throwable cause) {
             super(record, cause);

@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.UndecodableMessageException;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a listener handles.
 interface Routes {
@@ -10,6 +11,11 @@ interface Routes {
     /// @param type its name on the wire
     /// @throws UndecodableMessageException when the listener handles this name, but not this major version
     Optional<Route> find(String topic, String type);
+
+    /// The names on the wire that it takes from a topic; empty if they are not known.
+    default Set<String> types(String topic) {
+        return Set.of();
+    }
 
     /// @param type the class of its payload
     /// @param once whether a repeated delivery is passed over

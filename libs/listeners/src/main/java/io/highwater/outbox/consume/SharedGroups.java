@@ -4,6 +4,7 @@ import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -22,7 +23,7 @@ import org.springframework.util.StringUtils;
 final class SharedGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SharedGroups.class);
 
-    private final List<MessageListenerContainer> typed;
+    private final Map<MessageListenerContainer, Routes> typed;
     private final List<? extends MessageListenerContainer> starting;
     private final boolean hasSeveralClusters;
 
@@ -39,11 +40,11 @@ final class SharedGroups {
     }
 
     /// @param others those of all `@KafkaListener` annotations, typed or not
-    /// @throws SetupException when a typed listener is one of two such listeners
+    /// @throws SetupException when a typed listener is sure to miss messages
     void refuse(Stream<MessageListenerContainer> others) {
-        var remaining = new LinkedHashSet<>(typed);
+        var remaining = new LinkedHashSet<>(typed.keySet());
         others.forEach(remaining::add);
-        for (var one : typed) {
+        for (var one : typed.keySet()) {
             remaining.remove(one);
             var group = one.getGroupId();
             remaining.stream()
@@ -55,19 +56,30 @@ final class SharedGroups {
     private void refuse(MessageListenerContainer one, MessageListenerContainer other) {
         var first = one.getContainerProperties();
         var second = other.getContainerProperties();
-        var shared = Stream.concat(readBy(first, second), readBy(second, first)).findFirst();
-        if (shared.isPresent() && starts(one) == starts(other) && (typed.contains(other) || !hasSeveralClusters)) {
+        var shared = Stream.concat(readBy(first, second), readBy(second, first)).toList();
+        var missed =
+                shared.stream().filter(topic -> !mayShare(one, other, topic)).findFirst();
+        if (missed.isPresent() && starts(one) && starts(other)) {
             throw new SetupException(("Two listeners of the group %s read %s, so each would miss messages:"
                             + " give each its own group, or make them @KafkaHandler methods of one class.")
-                    .formatted(one.getGroupId(), shared.get()));
+                    .formatted(one.getGroupId(), missed.get()));
         }
-        if (shared.isPresent() || (first.getTopicPattern() != null && second.getTopicPattern() != null)) {
+        if (!shared.isEmpty() || (first.getTopicPattern() != null && second.getTopicPattern() != null)) {
             LOG.warn(
                     "Two listeners of the group {} miss messages if they ever read one topic together: {} and {}.",
                     one.getGroupId(),
                     topicsOf(first).toList(),
                     topicsOf(second).toList());
         }
+    }
+
+    /// Listeners of the same types can be meant to divide the work, and an untyped one can read another cluster.
+    private boolean mayShare(MessageListenerContainer one, MessageListenerContainer other, String topic) {
+        var others = typed.get(other);
+        return others == null
+                ? hasSeveralClusters
+                : others.types(topic)
+                        .equals(Objects.requireNonNull(typed.get(one)).types(topic));
     }
 
     private boolean starts(MessageListenerContainer container) {

@@ -94,6 +94,11 @@ final class TypedRoutes implements Routes {
     }
 
     @Override
+    public Set<String> types(String topic) {
+        return byType.keySet();
+    }
+
+    @Override
     public Optional<Route> find(String topic, String type) {
         var route = byType.get(type);
         if (route == null && takesOthers) {

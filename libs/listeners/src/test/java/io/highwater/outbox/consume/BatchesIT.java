@@ -395,6 +395,29 @@ class BatchesIT {
     }
 
     @Test
+    void aMessageWaitsWhileASecondDatabaseIsDown() {
+        var second = new DriverManagerDataSource(TestDatabase.jdbcUrl("absent"), "orders", "orders");
+        var calls = new AtomicInteger();
+        send(0, 1, 1);
+
+        limitedMember(() -> {
+                    calls.incrementAndGet();
+                    handle(JdbcClient.create(second)
+                            .sql("SELECT 'answer'")
+                            .query(String.class)
+                            .single());
+                })
+                .start();
+
+        await().atMost(PATIENCE).until(() -> calls.get() > 2);
+        assertThat(health().toString()).contains("WAITING", "a server that the group " + topic, "absent");
+        assertThat(surroundings.outages().waitingFor()).isEmpty();
+        second.setUrl(TestDatabase.jdbcUrl("orders"));
+        awaitHandled(1);
+        await().atMost(PATIENCE).until(() -> health().getStatus().equals(Status.UP));
+    }
+
+    @Test
     void aSlowHandlerKeepsItsPartition() {
         var revoked = new AtomicInteger();
         send(0, 1, 1);
@@ -517,6 +540,7 @@ class BatchesIT {
                         transactions, database, new TransactionGuard(database, new TransactionWatch()), timeout),
                 surroundings.probe(),
                 surroundings.outages(),
+                surroundings.otherServers(),
                 surroundings.observations(),
                 surroundings.logKeys());
         var factory = new MessageListenerContainerFactory(limited, meters, new Backlog(100), 1);
@@ -530,7 +554,7 @@ class BatchesIT {
     private Health health() {
         var subscriptions =
                 new Subscriptions(() -> null, PATIENCE, List::of, timeout, surroundings.outages(), Clock.systemUTC());
-        return new ListenersHealth(subscriptions, timeout, List.of()).health();
+        return new ListenersHealth(subscriptions, timeout, List.of(), surroundings.otherServers()).health();
     }
 
     private void awaitHandled(int count) {

@@ -79,7 +79,7 @@ class BrokerTopicsIT {
     private BrokerTopics topics(boolean keepDeadLetters) {
         var acls = new Acls(List.of(topic), List.of());
         var settings = new ListenerSettings(
-                1, 1, Duration.ofMinutes(5), List.of(), "", false, keepDeadLetters, Duration.ZERO, false);
+                1, 1, Duration.ofMinutes(5), true, List.of(), "", false, keepDeadLetters, Duration.ZERO, false);
         var needed = NeededTopics.of(acls, Stream.empty(), new TopicSettings(3, (short) 1), settings);
         return new BrokerTopics("the test's", cluster, needed, acls, new OutageLog("the broker"), meters);
     }

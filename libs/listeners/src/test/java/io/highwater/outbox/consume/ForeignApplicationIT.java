@@ -41,6 +41,7 @@ import org.springframework.kafka.annotation.TopicPartition;
 /// The inbox and the start of listeners, among tables, listeners and transaction managers that are not ours.
 @Tag("full")
 class ForeignApplicationIT {
+    private static final String AUTO_STARTUP = "spring.kafka.listener.auto-startup=true";
     private static final Identity NORTH = new Identity("/north", "1");
     private static final Identity SOUTH = new Identity("/south", "1");
 
@@ -82,6 +83,46 @@ class ForeignApplicationIT {
                 .run(context -> context.getBean(CleanupJob.class).run());
 
         assertThat(jdbc.queryForList("TABLE inbox_message")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"PRIMARY KEY (consumer, message_id)", "id serial PRIMARY KEY, UNIQUE (message_id, consumer)"})
+    void anInboxThatWasMadeByHandNeedsOnlyItsKey(String key) {
+        jdbc.execute(
+                "CREATE TABLE inbox_message (consumer text, message_id text, received_at timestamptz DEFAULT now(), %s)"
+                        .formatted(key));
+        jdbc.execute("INSERT INTO inbox_message VALUES ('desk', 'old', '2020-01-01')");
+
+        for (var mode : List.of("migrate", "validate", "none")) {
+            application.withPropertyValues("highwater.schema.mode=" + mode).run(context -> {
+                context.getBean(Inbox.class).acceptAll("desk", List.of(NORTH));
+                context.getBean(CleanupJob.class).run();
+            });
+        }
+
+        assertThat(jdbc.queryForList("SELECT message_id FROM inbox_message", String.class))
+                .containsExactly(NORTH.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "integer", "varchar(4)", "varchar(256) DEFAULT '7'", "jsonb NOT NULL DEFAULT '7'"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void aColumnSourceOfTheApplicationIsLeftAlone(String definition, CapturedOutput log) {
+        new ResourceDatabasePopulator(
+                        new ClassPathResource(Inbox.SCHEMA.scripts().getFirst()))
+                .execute(database);
+        jdbc.execute("ALTER TABLE inbox_message ADD source " + definition);
+        jdbc.execute("INSERT INTO inbox_message (consumer, message_id, source) VALUES ('desk', '1', '7')");
+        var second = new Identity("/north", "2");
+
+        new Schemas(database).migrate(Inbox.SCHEMA);
+
+        assertThat(inbox.acceptAll("desk", List.of(NORTH, second))).containsExactly(second);
+        assertThat(inbox.acceptAll("desk", List.of(NORTH, second))).isEmpty();
+        assertThat(jdbc.queryForList("SELECT coalesce(source::text, '7') FROM inbox_message", String.class))
+                .containsExactly("7", "7");
+        assertThat(log).containsOnlyOnce("only ids tell messages apart");
     }
 
     @Test
@@ -133,27 +174,42 @@ class ForeignApplicationIT {
 
     @ParameterizedTest
     @ValueSource(classes = {Typed.class, Plain.class, ByPattern.class, ByPartition.class})
-    void aSecondListenerOfTheGroupIsRefusedOnTheSameTopic(Class<?> second) {
+    @ExtendWith(OutputCaptureExtension.class)
+    void aSecondListenerOfTheGroupIsRefusedOnTheSameTopic(Class<?> second, CapturedOutput log) {
         var both = application
-                .withBean(Receiver.class, () -> new NoteReceiver("desk", "loans", Note.class, _ -> {}))
+                .withBean(Receiver.class, () -> new NoteReceiver("desk", "loans", Reminder.class, _ -> {}))
                 .withBean(second);
 
         assertRefused(
-                both.withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans"),
+                both.withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans", AUTO_STARTUP),
                 "Two listeners of the group desk read loans");
         both.withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=fees")
                 .run(context -> assertThat(context).hasNotFailed());
         both.withPropertyValues("spring.kafka.consumer.group-id=audit", "topic=loans")
                 .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log).doesNotContain("if they ever read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Typed.class, SwitchedOn.class})
+    @ExtendWith(OutputCaptureExtension.class)
+    void aListenerThatIsSwitchedOffIsOnlyWarnedOf(Class<?> other, CapturedOutput log) {
+        application
+                .withBean(Plain.class)
+                .withBean(other)
+                .withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=notes")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(log).contains("Two listeners of the group desk miss messages");
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aListenerThatIsSwitchedOffIsOnlyWarnedOf(CapturedOutput log) {
+    void listenersOfTheSameTypesMayShareTheWork(CapturedOutput log) {
         application
                 .withBean(Typed.class)
                 .withBean(SwitchedOn.class)
-                .withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans")
+                .withPropertyValues("spring.kafka.consumer.group-id=desk", "topic=loans", AUTO_STARTUP)
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log).contains("Two listeners of the group desk miss messages");
@@ -186,6 +242,9 @@ class ForeignApplicationIT {
 
     @MessageType("Note.v1")
     record Note() {}
+
+    @MessageType("Reminder.v1")
+    record Reminder() {}
 
     @Externalized(topic = "loans")
     interface LoanEvent {}

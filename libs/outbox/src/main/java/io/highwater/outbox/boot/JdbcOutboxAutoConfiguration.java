@@ -2,7 +2,6 @@ package io.highwater.outbox.boot;
 
 import io.highwater.outbox.JdbcOutbox;
 import io.highwater.outbox.Outbox;
-import io.highwater.outbox.PayloadWriter;
 import io.highwater.outbox.TraceContext;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -118,7 +117,7 @@ public final class JdbcOutboxAutoConfiguration {
                 JdbcClient.create(dataSource),
                 tables,
                 guard,
-                new PayloadWriter(json.getIfUnique(JsonMapper::shared), settings.readBack()),
+                settings.payloadWriter(json.getIfUnique(JsonMapper::shared)),
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
                 clock.getIfUnique(Clock::systemUTC));

@@ -1,9 +1,11 @@
 package io.highwater.outbox.boot;
 
+import io.highwater.outbox.PayloadWriter;
 import io.highwater.outbox.schema.SetupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Settings of the outbox.
 ///
@@ -11,15 +13,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///                  application's name.
 /// @param relayRole Database role of the relay, which is granted access to the outbox. Empty if you grant it yourself.
 /// @param publication Name of the outbox's publication. By default outbox, or outbox_ and the schema if that is taken.
-/// @param readBack  Whether a payload is refused if a listener could not read it as the same class.
+/// @param readBack  Whether a payload is refused if a listener could not read it as the same class. By default it
+///                  is published, with one warning for its class. With false, it is not checked.
 @ConfigurationProperties("highwater.outbox")
 record OutboxSettings(
         @Nullable String source,
         @DefaultValue("relay") String relayRole,
         @DefaultValue("") String publication,
-        @DefaultValue("true") boolean readBack) {
+        @Nullable Boolean readBack) {
     /// Width of `outbox_event.source`.
     private static final int MAX_SOURCE_CHARS = 64;
+
+    PayloadWriter payloadWriter(JsonMapper json) {
+        return readBack == null ? new PayloadWriter(json) : new PayloadWriter(json, readBack);
+    }
 
     String sourceOf(String application) {
         var name = source == null || source.isEmpty() ? "/" + application : source;

@@ -12,7 +12,9 @@ public final class Catalog {
     private static final String FIND = """
         SELECT nspname, ARRAY(
             SELECT attname::text FROM pg_attribute WHERE attrelid = t.oid
-            UNION SELECT i.relname::text FROM pg_index JOIN pg_class i ON i.oid = indexrelid WHERE indrelid = t.oid)
+            UNION SELECT i.relname::text FROM pg_index JOIN pg_class i ON i.oid = indexrelid WHERE indrelid = t.oid
+            UNION SELECT 'a unique key with ' || attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid
+                WHERE indrelid = t.oid AND indisunique AND attnum = ANY (indkey))
         FROM pg_class t JOIN pg_namespace n ON n.oid = relnamespace
         WHERE relname = :table AND (nspname = :schema OR :schema = '' AND nspname = ANY (current_schemas(false)))
         ORDER BY array_position(current_schemas(false), nspname) LIMIT 1\
@@ -56,7 +58,7 @@ public final class Catalog {
                 throw new SetupException(
                         ("The table %s is not the one of %s, for it lacks %s: set highwater.schema.name,"
                                         + " highwater.schema.table-prefix or highwater.schema.tables.*. If the table"
-                                        + " was made for Highwater, add that column or index instead.")
+                                        + " was made for Highwater, add that instead.")
                                 .formatted(
                                         tables.nameOf(mark.table()),
                                         schema.scripts().getFirst(),
@@ -72,10 +74,30 @@ public final class Catalog {
                 .orElseThrow(() -> new SetupException("The table %s does not exist.".formatted(tables.in(table))));
     }
 
-    /// How many outboxes the database has, under any names.
+    /// Whether a column has this type, allows null and has no default.
+    ///
+    /// @param type as PostgreSQL prints it: `character varying(256)`
+    public boolean hasPlainColumn(String table, String column, String type) {
+        return jdbc.sql("""
+            SELECT count(*) > 0 FROM pg_attribute WHERE attrelid = :table::regclass AND attname = :column
+                AND format_type(atttypid, atttypmod) = :type AND NOT attnotnull AND NOT atthasdef\
+            """)
+                .param("table", tables.in(table))
+                .param("column", column)
+                .param("type", type)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// How many outboxes the database has, under any names. An archive has their columns too, but neither a publication
+    /// nor a table of expired days.
     public int outboxes() {
         return jdbc.sql("""
-            SELECT count(*) FROM pg_partitioned_table
+            SELECT least(count(*), greatest(
+                count(*) FILTER (WHERE partrelid IN (SELECT prrelid FROM pg_publication_rel)),
+                (SELECT count(*) FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid
+                    WHERE attname = 'end_lsn' AND relkind = 'r')))
+            FROM pg_partitioned_table
             WHERE ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = partrelid) @> '{topic,message_key,tracestate}'\
             """).query(Integer.class).single();
     }

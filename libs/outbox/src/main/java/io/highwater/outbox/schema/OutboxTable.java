@@ -24,7 +24,6 @@ public final class OutboxTable {
                     new Schema.Mark(
                             1, NAME, "topic", "message_key", "subject", "traceparent", "tracestate", "causation_id"),
                     new Schema.Mark(1, "outbox_expired_day", "table_name", "end_lsn"),
-                    new Schema.Mark(1, "relay_heartbeat", "id", "at"),
                     new Schema.Mark(2, NAME, "headers")));
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTable.class);

@@ -2,6 +2,7 @@ package io.highwater.outbox.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.contracts.MessageType;
@@ -82,6 +83,18 @@ class SchemasIT {
     }
 
     @Test
+    void onlyTheSettingRefusesAPayloadThatCannotBeReadBack() {
+        var payload = new Quoted(new Noted("hello"));
+
+        with(database).run(context -> append(context, payload));
+        with(database)
+                .withPropertyValues("highwater.outbox.read-back=true")
+                .run(context -> assertThatIllegalArgumentException().isThrownBy(() -> append(context, payload)));
+
+        assertThat(texts("SELECT payload FROM outbox_event")).containsExactly("{\"original\":{\"text\":\"hello\"}}");
+    }
+
+    @Test
     void itNeedsNeitherTracingNorKafka() {
         with(database)
                 .withClassLoader(new FilteredClassLoader("io.micrometer.tracing", "org.apache.kafka"))
@@ -124,6 +137,7 @@ class SchemasIT {
     @ValueSource(strings = {"validate", "migrate"})
     void tablesThatTheOwnerHasMadeNeedNoPrivilegeToCreate(String mode, CapturedOutput log) throws IOException {
         asSuperuser(name, new ClassPathResource(OutboxTable.SCHEMA.scripts().getFirst()).getContentAsString(UTF_8));
+        asSuperuser(name, "DROP TABLE relay_heartbeat"); // No program uses it.
         asSuperuser(name, "GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA public TO payments");
 
         with(new DriverManagerDataSource(TestDatabase.jdbcUrl(name), "payments", "payments"))
@@ -247,6 +261,8 @@ class SchemasIT {
     @Test
     void aDayStaysWhileAnOutboxOfTheDatabaseHasNoRelay() {
         with(database).withPropertyValues("highwater.schema.name=fees").run(this::append);
+        jdbc.sql("CREATE TABLE archive (LIKE fees.outbox_event) PARTITION BY RANGE (created_at)")
+                .update();
         with(database).run(context -> {
             createOldDay();
             context.getBean(CleanupJob.class).run();
@@ -322,8 +338,12 @@ class SchemasIT {
     }
 
     private UUID append(AssertableApplicationContext context) {
+        return append(context, new Noted("hello"));
+    }
+
+    private UUID append(AssertableApplicationContext context, Object payload) {
         return new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)))
-                .execute(_ -> context.getBean(Outbox.class).append("notes", "key", new Noted("hello")));
+                .execute(_ -> context.getBean(Outbox.class).append("notes", "key", payload));
     }
 
     private ApplicationContextRunner with(DataSource dataSource) {
@@ -358,4 +378,7 @@ class SchemasIT {
 
     @MessageType("Noted.v1")
     record Noted(String text) {}
+
+    @MessageType("Quoted.v1")
+    record Quoted(Record original) {}
 }

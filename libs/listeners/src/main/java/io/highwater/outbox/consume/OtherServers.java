@@ -1,0 +1,92 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.outage.OutageLog;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.NestedTransactionNotSupportedException;
+
+/// Outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
+/// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
+///
+/// Thread-safety: [#down] and [#up] by the consumer's own thread; the rest by any.
+final class OtherServers {
+    /// SQLSTATE of a connection that was not made: no server, rejected, too many clients, starting or stopping.
+    private static final Set<String> NO_CONNECTION = Set.of("08001", "08004", "53300", "57P03");
+
+    private final boolean areWaitedFor;
+
+    /// For each consumer, because the success of one says nothing about the server that another needs.
+    private final Map<Thread, OutageLog> outages = new ConcurrentHashMap<>();
+
+    OtherServers(boolean areWaitedFor) {
+        this.areWaitedFor = areWaitedFor;
+    }
+
+    /// Whether what a handler threw says that a server is away.
+    boolean explain(RuntimeException thrown) {
+        return areWaitedFor
+                && Failure.of(thrown) == Failure.INFRASTRUCTURE
+                && (DeliveryFailures.causes(thrown).anyMatch(OtherServers::hadNoConnection)
+                        || DeliveryFailures.causes(thrown).noneMatch(OtherServers::mayBelongToTheMessage));
+    }
+
+    void down(String group, RuntimeException thrown) {
+        outages.keySet().removeIf(consumer -> !consumer.isAlive());
+        outages.computeIfAbsent(
+                        Thread.currentThread(),
+                        consumer -> new OutageLog("a server that the group %s needs".formatted(group)))
+                .down(reasonOf(DeliveryFailures.causeOf(thrown)));
+    }
+
+    void up() {
+        var outage = outages.remove(Thread.currentThread());
+        if (outage != null) {
+            outage.up();
+        }
+    }
+
+    List<String> waitingFor() {
+        return outages.entrySet().stream()
+                .filter(outage -> outage.getKey().isAlive())
+                .flatMap(outage -> outage.getValue().waitingFor().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// With its causes, because any of them may be the one that names the server.
+    private static String reasonOf(Throwable thrown) {
+        return DeliveryFailures.causes(thrown)
+                .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
+    private static boolean hadNoConnection(Throwable cause) {
+        return cause instanceof CannotGetJdbcConnectionException
+                || cause instanceof SQLTransientConnectionException
+                || (cause instanceof CannotCreateTransactionException && cause.getCause() != null)
+                || (cause instanceof SQLException sql && NO_CONNECTION.contains(String.valueOf(sql.getSQLState())));
+    }
+
+    /// A server has taken the request, and it was slow, in conflict, or for a wrong topic. If the server went down
+    /// meanwhile, the next attempt gets no connection.
+    private static boolean mayBelongToTheMessage(Throwable cause) {
+        return cause instanceof SQLException
+                || cause instanceof ConcurrencyFailureException
+                || cause instanceof NestedTransactionNotSupportedException
+                || cause instanceof UnknownTopicOrPartitionException
+                || cause instanceof AuthorizationException;
+    }
+}
