@@ -29,10 +29,10 @@
       <groupId>io.highwater</groupId>
       <artifactId>highwater-service-defaults</artifactId>
     </dependency>
+    <!-- Not used here. Projects get the shop's events through the starter. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>

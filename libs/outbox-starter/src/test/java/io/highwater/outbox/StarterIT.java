@@ -82,6 +82,13 @@ class StarterIT {
     }
 
     @Test
+    void beansAlsoHaveTheirShortNames() {
+        assertThat(context.getBean("outbox")).isSameAs(context.getBean(Outbox.class));
+        assertThat(List.of("inbox", "payloadReader", "traceContext", "subscriptions", "listenerBacklog"))
+                .allMatch(context::containsBean);
+    }
+
+    @Test
     void theOnlyHistoryIsFlyways() {
         assertThat(jdbc.sql("SELECT to_regclass('highwater_schema_history') IS NULL")
                         .query(Boolean.class)

@@ -15,7 +15,9 @@ import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.AutoCommit;
 import java.time.Clock;
+import java.util.List;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
@@ -26,6 +28,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What the starter adds to the libraries that it bundles.
@@ -35,6 +38,20 @@ import tools.jackson.databind.json.JsonMapper;
 @Import(ListenerConfiguration.class)
 @SuppressWarnings("deprecation")
 public class OutboxAutoConfiguration {
+    /// Applications name these beans without the libraries' prefix, as in `@DependsOn("outbox")`.
+    @Bean
+    static BeanFactoryPostProcessor highwaterStarterAliases() {
+        return beans -> {
+            for (var alias :
+                    List.of("outbox", "inbox", "payloadReader", "traceContext", "subscriptions", "listenerBacklog")) {
+                var name = "highwater" + StringUtils.capitalize(alias);
+                if (beans.containsBean(name) && !beans.containsBean(alias)) {
+                    beans.registerAlias(name, alias);
+                }
+            }
+        };
+    }
+
     /// Only services that carry out steps have the table.
     @Bean
     @Lazy

@@ -51,6 +51,6 @@ public class ListenerConfiguration {
     SmartInitializingSingleton subscriptionContainers(
             ObjectProvider<Subscription> declared, MessageListenerContainerFactory factory) {
         return () -> declared.orderedStream()
-                .forEach(each -> factory.createContainer(each.consumer(), each.topics(), each::route, each::handle));
+                .forEach(each -> factory.createContainer(each.consumer(), each.topics(), each.routes(), each::handle));
     }
 }

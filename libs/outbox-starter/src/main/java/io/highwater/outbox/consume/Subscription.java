@@ -53,7 +53,24 @@ public final class Subscription {
         return handlings.keySet().stream().map(Address::topic).collect(Collectors.toUnmodifiableSet());
     }
 
-    Optional<Route> route(String topic, String type) {
+    Routes routes() {
+        return new Routes() {
+            @Override
+            public Optional<Route> find(String topic, String type) {
+                return route(topic, type);
+            }
+
+            @Override
+            public Set<String> types(String topic) {
+                return handlings.keySet().stream()
+                        .filter(address -> address.topic().equals(topic))
+                        .map(Address::type)
+                        .collect(Collectors.toSet());
+            }
+        };
+    }
+
+    private Optional<Route> route(String topic, String type) {
         var handling = handlings.get(new Address(topic, type));
         if (handling == null && names.contains(new Address(topic, MessageTypes.nameOf(type)))) {
             throw Routes.unknownVersion(type);
