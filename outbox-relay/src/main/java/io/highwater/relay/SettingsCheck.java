@@ -17,14 +17,11 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
-import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.stereotype.Component;
 
-/// Names each setting under `highwater.relay` that has no effect. One that a source does not know ends the start,
-/// as the relay would read another database than was meant. Values are never printed: one may be a password.
+/// Names each setting under `highwater.relay` that has no effect. Values are never printed: one may be a password.
 @Component
 class SettingsCheck implements InitializingBean {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsCheck.class);
@@ -88,9 +85,10 @@ class SettingsCheck implements InitializingBean {
 
     private static void unknown(ConfigurationPropertyName name) {
         if (SourceVariables.SOURCES.isAncestorOf(name)) {
-            throw new UnknownSettingException(name);
+            LOG.warn("{} is ignored: a source has {}", name, String.join(", ", SourceVariables.SETTINGS));
+        } else {
+            LOG.warn("{} is ignored: the relay has no such setting", name);
         }
-        LOG.warn("{} is ignored: the relay has no such setting", name);
     }
 
     private void checkSource(String name, RelaySettings.SourceSettings own) {
@@ -131,23 +129,6 @@ class SettingsCheck implements InitializingBean {
                         ProducerConfig.configNames(), ConsumerConfig.configNames(), AdminClientConfig.configNames())
                 .noneMatch(known -> known.contains(name))) {
             LOG.warn("Kafka's clients do not know the setting {}; only a plug-in can use it", name);
-        }
-    }
-
-    static final class UnknownSettingException extends RuntimeException {
-        UnknownSettingException(ConfigurationPropertyName name) {
-            super(name + " is no setting of a source.");
-        }
-    }
-
-    /// Spring Boot's own reports of a wrong property print its value.
-    static final class Analyzer extends AbstractFailureAnalyzer<UnknownSettingException> {
-        @Override
-        protected FailureAnalysis analyze(Throwable failure, UnknownSettingException cause) {
-            return new FailureAnalysis(
-                    cause.getMessage(),
-                    "Use url, host, port, database, user, password, table, publication, slot or enabled.",
-                    cause);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.relay;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,8 +19,10 @@ import org.springframework.core.env.StandardEnvironment;
 /// Boot takes one word for the key of a map, and would ignore that variable.
 public final class SourceVariables implements EnvironmentPostProcessor {
     static final ConfigurationPropertyName SOURCES = ConfigurationPropertyName.of("highwater.relay.sources");
+    static final List<String> SETTINGS =
+            List.of("url", "host", "port", "database", "user", "password", "table", "publication", "slot", "enabled");
     private static final Pattern VARIABLE =
-            Pattern.compile("highwater_relay_sources_(\\w+_\\w+)_([a-z]+)(?<!built_in)");
+            Pattern.compile("highwater_relay_sources_(\\w+_\\w+)_(%s)".formatted(String.join("|", SETTINGS)));
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

@@ -1,13 +1,11 @@
 package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,13 +69,17 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"LOANS_URI", "LOAN_SERVICE_PASWORD", "ORDERS_SLOT_NAME"})
-    void whatASourceDoesNotKnowEndsTheStart(String name) {
-        with(Map.of("HIGHWATER_RELAY_SOURCES_" + name, "secret"))
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .hasMessageContaining(name.toLowerCase(Locale.ROOT).replace('_', '.'))
-                        .hasMessageNotContaining("secret"));
+    @ValueSource(strings = {"LOANS_URI", "LOANS_SLOT_NAME", "FEES_URI", "LOAN_SERVICE_SECRET", "ORDERS_SLOT_NAME"})
+    void whatASourceDoesNotKnowIsLoggedAndChangesNothing(String name, CapturedOutput log) {
+        with(Map.of("HIGHWATER_RELAY_SOURCES_LOANS_URL", URL, "HIGHWATER_RELAY_SOURCES_" + name, "hidden"))
+                .run(context -> assertThat(context.getBean(RelaySettings.class).enabledSources())
+                        .singleElement()
+                        .returns("outbox_loans", Source::slot));
+
+        assertThat(log)
+                .contains(name.toLowerCase(Locale.ROOT).replace('_', '.'))
+                .containsOnlyOnce("is ignored: a source has url")
+                .doesNotContain("hidden");
     }
 
     @ParameterizedTest
@@ -93,16 +95,6 @@ class SettingsTest {
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log).contains(warning).doesNotContain("secret");
-    }
-
-    @Test
-    void theReportOfARefusedStartHasNoValue(CapturedOutput log) {
-        assertThatThrownBy(
-                () -> SpringApplication.run(new Class<?>[] {Binding.class, SettingsCheck.class}, new String[] {
-                    "--spring.main.web-application-type=none", "--highwater.relay.sources.loans.pasword=secret"
-                }));
-
-        assertThat(log).contains("loans.pasword", "Use url").doesNotContain("secret");
     }
 
     private static ApplicationContextRunner with(Map<String, Object> variables) {

@@ -2,23 +2,23 @@ package io.highwater.relay.forwarding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Maps a change event of an outbox table to the record that consumers see: CloudEvents 1.0 in binary mode.
 /// It trusts nothing: whatever stands in the row, the answer is a mapping and never an exception.
@@ -28,9 +28,9 @@ public final class RowMapper {
 
     private static final String INTERNAL_TOPIC_PREFIX = "__";
 
-    /// Debezium's Jackson, so that the test kit need not carry Spring's too.
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final Logger LOG = LoggerFactory.getLogger(RowMapper.class);
 
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Predicate<OutboxRow> isSent;
 
     /// @param isSent whether a row that a snapshot has read is in its topic already
@@ -46,7 +46,9 @@ public final class RowMapper {
         if (!(change.get("after") instanceof Struct after)) {
             return new Mapping.Skip();
         }
-        var mapping = map(textColumns(after));
+        var columns = textColumns(after);
+        dropOtherData(columns, after.schema());
+        var mapping = map(columns);
         return "r".equals(change.get("op")) && mapping instanceof Mapping.Forward(var row, var _) && isSent.test(row)
                 ? new Mapping.Skip()
                 : mapping;
@@ -80,6 +82,18 @@ public final class RowMapper {
             }
         }
         return columns;
+    }
+
+    private void dropOtherData(Map<String, String> columns, Schema table) {
+        var value = columns.get("headers");
+        if (value != null && HeaderColumn.holdsOtherData(table.field("headers").schema(), value)) {
+            columns.remove("headers");
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn(
+                        "rows are sent without their column headers where it is not of type text, has its default, or holds no JSON object of headers: {}",
+                        table.name());
+            }
+        }
     }
 
     private static OutboxRow read(Map<String, String> columns) throws MalformedRow {
@@ -134,7 +148,7 @@ public final class RowMapper {
         return value.length() <= 80 ? value : value.substring(0, 80) + "…";
     }
 
-    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row) throws MalformedRow {
+    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row) {
         var timestamp = row.created().toEpochMilli();
         var record = new ProducerRecord<>(
                 row.topic(),
@@ -155,33 +169,15 @@ public final class RowMapper {
         add(headers, "traceparent", row.traceparent());
         add(headers, "tracestate", row.tracestate());
         if (row.headers() != null) {
-            addOwn(headers, row.headers());
+            HeaderColumn.parse(row.headers()).ifPresent(own -> addOwn(headers, own));
         }
         return record;
     }
 
     /// The application's headers replace none of the relay's.
-    private static void addOwn(Headers headers, String json) throws MalformedRow {
-        try {
-            if (JSON.readTree(json) instanceof ObjectNode own) {
-                headers.forEach(header -> own.remove(header.key()));
-                for (var header : own.properties()) {
-                    headers.add(header.getKey(), bytesOf(header.getValue()));
-                }
-                return;
-            }
-        } catch (IOException _) {
-            // Falls through, as for JSON that is no object.
-        }
-        throw new MalformedRow(
-                Refusal.Reason.MALFORMED_ROW, "headers is no JSON object, or has invalid Base64: " + abbreviate(json));
-    }
-
-    private static byte[] bytesOf(JsonNode value) throws IOException {
-        if (value.path("base64").isTextual()) {
-            return value.get("base64").binaryValue();
-        }
-        return (value.isTextual() ? value.textValue() : value.toString()).getBytes(UTF_8);
+    private static void addOwn(Headers headers, Map<String, byte[]> own) {
+        headers.forEach(header -> own.remove(header.key()));
+        own.forEach(headers::add);
     }
 
     private static void add(Headers headers, String name, @Nullable String value) {

@@ -8,6 +8,24 @@ import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
 public record Prerequisites(Source source, Connection connection) {
+    /// Columns of the application's own may be left out. Through JSON, because PostgreSQL 14 has neither of the two.
+    private static final String LEAVES_OUT = """
+        SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid
+        WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (
+            SELECT FROM pg_attribute WHERE attrelid = prrelid
+                AND NOT nullif(to_jsonb(r) -> 'prattrs', 'null') @> to_jsonb(attnum)
+                AND attname IN ('id', 'topic', 'message_key', 'type', 'source', 'subject', 'payload', 'created_at',
+                    'traceparent', 'tracestate', 'correlation_id', 'causation_id', 'headers')))\
+        """;
+
+    /// Unless a policy shows this role every row, and none restricts that.
+    private static final String MAY_HIDE_ROWS = """
+        SELECT 1 FROM pg_class t WHERE oid = ?::oid AND row_security_active(oid) AND (
+            SELECT bool_and(polpermissive) AND bool_or(pg_get_expr(polqual, polrelid) = 'true') FROM pg_policy
+            WHERE polrelid = t.oid AND polcmd IN ('*', 'r')
+                AND EXISTS (SELECT FROM unnest(polroles) AS id WHERE id = 0 OR pg_has_role(id, 'USAGE'))) IS NOT TRUE\
+        """;
+
     /// @param hasSlot whether the relay can continue in the write-ahead log; otherwise it starts by reading the table
     public Optional<String> firstMissing(boolean hasSlot) throws SQLException {
         if (!exists("SELECT 1 WHERE current_setting('wal_level') = 'logical'")) {
@@ -46,12 +64,7 @@ public record Prerequisites(Source source, Connection connection) {
                             + " it needs that table, publish = 'insert' and publish_via_partition_root = true")
                     .formatted(publication, table.sql()));
         }
-        if (exists(
-                "SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid WHERE pubname = ?"
-                        + " AND coalesce(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL"
-                        + " AND prrelid = ?::oid",
-                publication,
-                table.oid())) {
+        if (exists(LEAVES_OUT, publication, table.oid())) {
             return Optional.of(
                     "publication %s leaves out rows or columns of table %s; remove its row filter and column list"
                             .formatted(publication, table.sql()));
@@ -76,7 +89,7 @@ public record Prerequisites(Source source, Connection connection) {
             return Optional.of("role %s may not read table %s; run GRANT SELECT ON %s TO %s"
                     .formatted(role, table.sql(), table.sql(), role));
         }
-        if (exists("SELECT 1 WHERE row_security_active(?::oid)", table.oid())) {
+        if (exists(MAY_HIDE_ROWS, table.oid())) {
             return Optional.of("row-level security may hide rows of table %s from role %s; run ALTER ROLE %s BYPASSRLS"
                     .formatted(table.sql(), role, role));
         }

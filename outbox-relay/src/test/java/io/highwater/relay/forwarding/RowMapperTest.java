@@ -11,9 +11,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class RowMapperTest {
     private final RowMapper mapper = new RowMapper(_ -> false);
@@ -50,8 +53,14 @@ class RowMapperTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "[]", "{\"a\": {\"base64\": \"?\"}}"})
-    void headersThatCannotBeReadAreRefused(String headers) {
-        assertThat(reason(OutboxEvents.rowWith("headers", headers))).isEqualTo(Refusal.Reason.MALFORMED_ROW);
+    @ExtendWith(OutputCaptureExtension.class)
+    void otherDataInThatColumnIsLeftOutWithOneWarning(String data, CapturedOutput log) {
+        for (var round = 0; round < 2; round++) {
+            assertThat(forwarded(OutboxEvents.rowWith("headers", data)).headers())
+                    .isEqualTo(forwarded(OutboxEvents.row()).headers());
+        }
+
+        assertThat(log).containsOnlyOnce("without their column headers");
     }
 
     @Test
