@@ -8,6 +8,7 @@ import io.opentelemetry.exporter.zipkin.ZipkinSpanExporter;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.micrometer.tracing.autoconfigure.ConditionalOnEnabledTracingExport;
 import org.springframework.context.annotation.Bean;
@@ -30,6 +31,7 @@ public final class TraceExportAutoConfiguration {
     TraceExportAutoConfiguration() {}
 
     @Bean
+    @ConditionalOnMissingBean(value = ZipkinSpanExporter.class, name = "zipkinSpanExporter")
     @SuppressWarnings("deprecation") // in favour of OTLP
     SpanExporter zipkinSpanExporter(Environment environment) {
         String endpoint = environment.getRequiredProperty(ENDPOINT).strip();

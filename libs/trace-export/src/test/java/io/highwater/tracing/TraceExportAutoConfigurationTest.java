@@ -43,6 +43,15 @@ class TraceExportAutoConfigurationTest {
                 .run(context -> assertThat(context).hasSingleBean(SpanExporter.class));
     }
 
+    @Test
+    void anExporterOfTheApplicationStays() {
+        var own = SpanExporter.composite();
+
+        withZipkin
+                .withBean("zipkinSpanExporter", SpanExporter.class, () -> own)
+                .run(context -> assertThat(context).getBean(SpanExporter.class).isSameAs(own));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"localhost:9411", "http://localhost:9411", "ftp://localhost/spans"})
     void anAddressThatCannotWorkIsRefusedWithAnExample(String address) {

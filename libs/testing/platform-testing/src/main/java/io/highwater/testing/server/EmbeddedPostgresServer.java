@@ -39,13 +39,21 @@ public final class EmbeddedPostgresServer implements TestServer {
         if (RootPostgres.isNeeded()) {
             return RootPostgres.start(folder, port, settings);
         }
+        try {
+            // Texts sort as in the user's language, and errors are English.
+            return launchWithC("lc-messages");
+        } catch (IllegalStateException _) { // initdb has failed: the machine may lack the user's locale
+            return launchWithC("locale");
+        }
+    }
+
+    private Closeable launchWithC(String localeOption) throws IOException {
         var builder = EmbeddedPostgres.builder()
                 .setDataDirectory(folder.resolve("data"))
                 // It starts again on what it left; close() cleans up.
                 .setCleanDataDirectory(false)
                 .setRegisterShutdownHook(false)
-                // Not the user's locale, which changes order and messages, and which the machine may lack.
-                .setLocaleConfig("locale", "C")
+                .setLocaleConfig(localeOption, "C")
                 .setPort(port);
         settings.forEach(builder::setServerConfig);
         return builder.start();

@@ -64,7 +64,8 @@ final class OutboxTable implements AutoCloseable {
                 JOIN pg_class t ON relnamespace = n.oid AND relname = tablename
             WHERE NOT relispartition
                 AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{topic,message_key,source,type}'
-            GROUP BY schemaname, tablename ORDER BY schemaname <> current_schema() FETCH FIRST ROW WITH TIES\
+            GROUP BY schemaname, tablename
+            ORDER BY schemaname <> current_schema(), bool_and(pubname <> 'outbox') FETCH FIRST ROW WITH TIES\
             """);
         if (outboxes.size() > 1) {
             throw new IllegalStateException("The database has the outboxes %s: choose one with currentSchema in its URL"
