@@ -8,7 +8,7 @@ groups:
       - alert: ServiceDown
         expr: max by (service) (up{job=~"services|service-names"}) == 0
         for: 30s
-        labels: {severity: critical, link: service}
+        labels: {severity: critical, link: service, job: services}
         annotations:
           summary: "{{ $labels.service }} does not answer"
           look: "docker compose ps; docker compose logs {{ $labels.service }}"
@@ -99,7 +99,7 @@ groups:
       - alert: ProviderCut
         expr: max by (channel) (notification_provider_failing) == 1
         for: 1m
-        labels: {severity: warning, link: provider}
+        labels: {severity: warning, link: provider, name: "{{ $labels.channel | toLower }}"}
         annotations:
           summary: "the provider of {{ $labels.channel }} fails so often that its circuit opens; messages wait"
           look: "the provider; GET /notifications?status=RETRYING of the notification-service"
@@ -219,7 +219,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.service }} reads nothing, because its database or the broker is down"
+          summary: "{{ $labels.service }} reads nothing, because its database, the broker or another server is down"
           look: "its /actuator/health; it goes on by itself"
 
       # The counter of a topic starts at 1 with its first record, which increase() does not see.

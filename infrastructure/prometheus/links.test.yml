@@ -89,9 +89,9 @@ tests:
       - {series: 'notification_provider_failing{channel="EMAIL"}', values: 1x24}
       - {series: 'notification_dlq_depth{status="DEAD_LETTERED"}', values: 0+1x24}
     promql_expr_test:
-      - expr: group by (alertname, link) (last_over_time(ALERTS{alertstate="firing"}[5m]))
+      - expr: group by (alertname, link, name) (last_over_time(ALERTS{alertstate="firing"}[5m]))
         eval_time: 5m
-        exp_samples: [{labels: '{alertname="ProviderCut", link="provider"}', value: 1}]
+        exp_samples: [{labels: '{alertname="ProviderCut", link="provider", name="email"}', value: 1}]
 
   - name: one instance of two hangs, and another service has no container
     interval: 15s
@@ -101,8 +101,8 @@ tests:
       - {series: 'up{job="service-names", service="order-service"}', values: 0x24}
       - {series: 'up{job="service-names", service="payment-service"}', values: 0x24}
     promql_expr_test:
-      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, job, service) (ALERTS{alertstate="firing"})
         eval_time: 5m
         exp_samples:
-          - {labels: '{alertname="InstanceDown", service="order-service"}', value: 1}
-          - {labels: '{alertname="ServiceDown", service="payment-service"}', value: 1}
+          - {labels: '{alertname="InstanceDown", job="services", service="order-service"}', value: 1}
+          - {labels: '{alertname="ServiceDown", job="services", service="payment-service"}', value: 1}
