@@ -39,6 +39,7 @@
     <module>application-host</module>
     <module>runner</module>
     <module>system-tests</module>
+    <module>build/api</module>
     <module>build/summary</module>
   </modules>
 
@@ -53,7 +54,7 @@
     <oldest.maven.version>3.8.7</oldest.maven.version>
     <!-- Checked where Error Prone is: not in a project elsewhere that has this POM as its parent. -->
     <format.skip>true</format.skip>
-    <!-- Applications set it to false, so that spring-boot:run with -am passes over their libraries. -->
+    <!-- False for applications, by the profiles application-*, so that spring-boot:run with -am passes over their libraries. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- Only the libraries, the broker and this POM are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -117,6 +118,7 @@
     <!-- Tests log to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
+    <lint.deprecation>deprecation</lint.deprecation>
     <!-- For programs and tests alike. -->
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
     <!-- Tests that have findings and are not checked. Take a file off when you mend it; add none. No white space. -->
@@ -723,7 +725,8 @@
           <name>!idea.maven.embedder.version</name>
         </property>
         <file>
-          <exists>${maven.multiModuleProjectDirectory}/.mvn/jvm.config</exists>
+          <!-- Only in this checkout: a project elsewhere may have a jvm.config without those options. -->
+          <exists>${maven.multiModuleProjectDirectory}/build/compiler/pom.xml</exists>
         </file>
       </activation>
       <properties>
@@ -763,7 +766,7 @@
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
+                      <arg>-Xlint:all,${lint.deprecation},-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
                       <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
                     </compilerArgs>
                   </configuration>
@@ -772,7 +775,7 @@
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
+                      <arg>-Xlint:all,${lint.deprecation},-path,-processing,-serial,-classfile,-try</arg>
                       <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
                     </compilerArgs>
                     <proc>none</proc>
@@ -873,6 +876,65 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <!-- A module of your own must still build after an upgrade: neither a deprecation nor Error Prone in a test fails it. -->
+    <profile>
+      <id>own-module</id>
+      <activation>
+        <file>
+          <missing>${basedir}/src/test/java/io/highwater</missing>
+        </file>
+      </activation>
+      <properties>
+        <errorprone.unchecked.tests>.*</errorprone.unchecked.tests>
+        <lint.deprecation>-deprecation</lint.deprecation>
+      </properties>
+    </profile>
+    <!-- Nor does a deprecation fail the copy of an example. The gate sets the property, and so checks every module. -->
+    <profile>
+      <id>example</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java/io/highwater/examples</exists>
+        </file>
+      </activation>
+      <properties>
+        <lint.deprecation>-deprecation</lint.deprecation>
+      </properties>
+    </profile>
+    <!-- A module with one of these files is an application. Maven takes one file for each profile. -->
+    <profile>
+      <id>application-properties</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/application.properties</exists>
+        </file>
+      </activation>
+      <properties>
+        <spring-boot.run.skip>false</spring-boot.run.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>application-yml</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/application.yml</exists>
+        </file>
+      </activation>
+      <properties>
+        <spring-boot.run.skip>false</spring-boot.run.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>application-yaml</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/application.yaml</exists>
+        </file>
+      </activation>
+      <properties>
+        <spring-boot.run.skip>false</spring-boot.run.skip>
+      </properties>
     </profile>
     <!-- VS Code and Eclipse. -->
     <profile>

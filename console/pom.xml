@@ -12,10 +12,6 @@
   <name>Highwater :: Console</name>
   <description>Web pages over orders, sagas, notifications and the cluster</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -12,10 +12,6 @@
   <name>Highwater :: Inventory Service</name>
   <description>Stock and reservations</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

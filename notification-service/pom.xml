@@ -12,10 +12,6 @@
   <name>Highwater :: Notification Service</name>
   <description>Preferences, channels, delivery and dead letters</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -12,10 +12,6 @@
   <name>Highwater :: Order Insights</name>
   <description>Live numbers from the order events, by Kafka Streams</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

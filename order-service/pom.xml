@@ -12,10 +12,6 @@
   <name>Highwater :: Order Service</name>
   <description>REST API for orders; the customer's view of an order</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

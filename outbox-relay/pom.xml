@@ -12,10 +12,6 @@
   <name>Highwater :: Outbox Relay</name>
   <description>Streams outbox rows into the broker with embedded Debezium</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -12,10 +12,6 @@
   <name>Highwater :: Payment Service</name>
   <description>Customers' credit, authorisations and captures</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

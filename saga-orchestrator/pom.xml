@@ -12,10 +12,6 @@
   <name>Highwater :: Saga Orchestrator</name>
   <description>Drives an order across services and compensates when a step fails</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

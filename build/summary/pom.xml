@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>highwater-testcontainers</artifactId>
+      <artifactId>api-tests</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -12,10 +12,6 @@
   <name>Highwater :: Examples :: Loyalty Service</name>
   <description>A service that joins the platform with the outbox starter and the shop's events</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

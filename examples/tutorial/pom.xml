@@ -12,10 +12,6 @@
   <name>Highwater :: Examples :: Tutorial</name>
   <description>The service that the tutorial adds, and tests of all that it adds</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

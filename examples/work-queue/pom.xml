@@ -12,10 +12,6 @@
   <name>Highwater :: Examples :: Work Queue</name>
   <description>Workers in a share group, with spring-kafka's share listener</description>
 
-  <properties>
-    <spring-boot.run.skip>false</spring-boot.run.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
