@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param failing      its components that are `DOWN`, such as `db`
 /// @param stopped      why its listeners do not run
-/// @param waitingFor   what its listeners wait for: sentences that begin with `jdbc:` or `the broker`
+/// @param waitingFor   what its listeners wait for: sentences; those about its database begin with `jdbc:`
 /// @param openCircuits the channels whose provider has failed so often that its circuit opened
 /// @param well         how many of the `instances` answer, and have no failing component
 public record Health(

@@ -9,7 +9,9 @@ public interface Outbox {
     ///
     /// @return the id under which the message travels (`ce_id`)
     /// @throws IllegalStateException    without a transaction of the outbox's data source, or after its end
-    /// @throws IllegalArgumentException when a listener could not read the payload, or topic or headers are invalid
+    /// @throws IllegalArgumentException when topic or headers are invalid; with `highwater.outbox.read-back=true`,
+    also
+    ///     when a listener could not read the payload
     UUID append(OutboxMessage message);
 
     /// Appends `payload`, whose class carries [io.highwater.contracts.MessageType].
