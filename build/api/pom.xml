@@ -60,6 +60,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>rest-access</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Supertypes from their optional dependencies. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -64,7 +64,7 @@ class ExtendedTableIT {
     void aColumnListAndAPolicyPassOnceTheyHideNothing() throws Exception {
         var publish = "ALTER PUBLICATION outbox SET TABLE outbox_event (id, topic, message_key, type, source, subject,"
                 + " created_at, traceparent, tracestate, correlation_id, causation_id%s)";
-        database.execute("ALTER TABLE outbox_event ADD author text, ENABLE ROW LEVEL SECURITY");
+        database.execute("ALTER TABLE outbox_event ADD author text, ADD headers jsonb, ENABLE ROW LEVEL SECURITY");
         database.execute("CREATE POLICY authors ON outbox_event USING (author = current_user)");
         database.execute(publish.formatted(""));
         trial.insert(database, "read");

@@ -37,7 +37,12 @@ public final class Inbox {
             List.of("io/highwater/outbox/schema/1-inbox.sql", "io/highwater/outbox/schema/2-inbox-sources.sql"),
             1,
             List.of(
-                    new Schema.Mark(1, "inbox_message", "consumer", "message_id", "a unique key with message_id"),
+                    new Schema.Mark(
+                            1,
+                            "inbox_message",
+                            "consumer",
+                            "message_id",
+                            "a unique key (consumer, message_id) or inbox_message_received_at"),
                     new Schema.Mark(2, "inbox_message", "source")));
 
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
@@ -159,7 +164,8 @@ public final class Inbox {
             } else if (sourceColumn.compareAndSet(SourceColumn.MISSING, SourceColumn.OF_THE_APPLICATION)) {
                 LOG.warn(
                         "The column source of {} is not the one of {}, so only ids tell messages apart. If two"
-                                + " producers may use one id, rename it, apply the script, and start again.",
+                                + " producers may use one id, rename it and apply the script; or, if it was"
+                                + " made for Highwater, make it a plain varchar(256). Then start again.",
                         tables.nameOf(SCHEMA.table()),
                         SCHEMA.scripts().get(1));
             }

@@ -9,9 +9,8 @@ public interface Outbox {
     ///
     /// @return the id under which the message travels (`ce_id`)
     /// @throws IllegalStateException    without a transaction of the outbox's data source, or after its end
-    /// @throws IllegalArgumentException when topic or headers are invalid; with `highwater.outbox.read-back=true`,
-    also
-    ///     when a listener could not read the payload
+    /// @throws IllegalArgumentException when topic or headers are invalid, or when a listener could not read the
+    ///     payload and `highwater.outbox.read-back` is `true`
     UUID append(OutboxMessage message);
 
     /// Appends `payload`, whose class carries [io.highwater.contracts.MessageType].

@@ -14,6 +14,7 @@ public record Prerequisites(Source source, Connection connection) {
         WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (
             SELECT FROM pg_attribute WHERE attrelid = prrelid
                 AND NOT nullif(to_jsonb(r) -> 'prattrs', 'null') @> to_jsonb(attnum)
+                AND (attname <> 'headers' OR atttypid IN ('text'::regtype, 'varchar'::regtype))
                 AND attname IN ('id', 'topic', 'message_key', 'type', 'source', 'subject', 'payload', 'created_at',
                     'traceparent', 'tracestate', 'correlation_id', 'causation_id', 'headers')))\
         """;

@@ -10,18 +10,20 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiMethod;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What japicmp finds between two jars that breaks a program, compiled or as source: one line for each change.
+/// The changes between two jars that break a program, compiled or as source: one line for each.
 final class Incompatibilities {
     private final SortedSet<String> lines = new TreeSet<>();
 
     private Incompatibilities() {}
 
-    static SortedSet<String> between(Path released, Path current) {
+    static SortedSet<String> between(Path released, Path current) throws IOException {
         var options = new JarArchiveComparatorOptions();
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         options.setOldClassPath(List.of(released.toString()));
@@ -32,6 +34,10 @@ final class Incompatibilities {
                         new JApiCmpArchive(released.toFile(), "released"),
                         new JApiCmpArchive(current.toFile(), "current"))
                 .forEach(found::add);
+        var kept = Declarations.of(current);
+        Declarations.of(released).stream()
+                .filter(declaration -> !kept.contains(declaration))
+                .forEach(declaration -> found.lines.add("no longer true: " + declaration));
         return found.lines;
     }
 
@@ -46,11 +52,17 @@ final class Incompatibilities {
             type.getInterfaces().forEach(each -> add(name + " implements " + each.getFullyQualifiedName(), each));
             type.getFields().forEach(field -> add(name + "#" + field.getName(), field));
             type.getConstructors().forEach(constructor -> addWithParameters(name, constructor));
-            type.getMethods().forEach(method -> {
+            type.getMethods().stream().filter(method -> !isNewOption(method)).forEach(method -> {
                 addWithParameters(name + "#" + method.getName(), method);
                 add(name + "#" + method.getName(), method.getReturnType());
             });
         }
+    }
+
+    /// japicmp takes a new element of an annotation for an abstract method, also if it has a default.
+    private static boolean isNewOption(JApiMethod method) {
+        return method.getChangeStatus() == JApiChangeStatus.NEW
+                && method.getNewMethod().orElseThrow().getAttribute("AnnotationDefault") != null;
     }
 
     private void addWithParameters(String name, JApiBehavior member) {
@@ -64,7 +76,7 @@ final class Incompatibilities {
     private void add(String name, JApiCompatibility element) {
         element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
-                // A class that implements the interface already has its own.
+                // A class that implements the interface already has its own. Declarations sees to lambdas.
                 .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT)
                 .forEach(change -> lines.add(name + ": " + change.getType()));
     }

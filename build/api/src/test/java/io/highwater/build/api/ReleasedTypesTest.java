@@ -36,7 +36,7 @@ class ReleasedTypesTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void whatAReleaseOfferedIsUnchanged(Path release) {
+    void whatAReleaseOfferedIsUnchanged(Path release) throws IOException {
         assertThat(Incompatibilities.between(release, CURRENT))
                 .as("changes that break a program written for %s; see build/README.md", release)
                 .isEmpty();

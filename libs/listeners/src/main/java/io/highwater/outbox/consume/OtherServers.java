@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
-import org.springframework.transaction.NestedTransactionNotSupportedException;
 
 /// Outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
 /// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
@@ -24,6 +24,8 @@ import org.springframework.transaction.NestedTransactionNotSupportedException;
 final class OtherServers {
     /// SQLSTATE of a connection that was not made: no server, rejected, too many clients, starting or stopping.
     private static final Set<String> NO_CONNECTION = Set.of("08001", "08004", "53300", "57P03");
+
+    private static final String ABORTED = "25P02";
 
     private final boolean areWaitedFor;
 
@@ -74,10 +76,17 @@ final class OtherServers {
     }
 
     private static boolean hadNoConnection(Throwable cause) {
-        return cause instanceof CannotGetJdbcConnectionException
-                || cause instanceof SQLTransientConnectionException
-                || (cause instanceof CannotCreateTransactionException && cause.getCause() != null)
-                || (cause instanceof SQLException sql && NO_CONNECTION.contains(String.valueOf(sql.getSQLState())));
+        return switch (cause) {
+            // Also thrown for a savepoint in a transaction that has failed.
+            case CannotCreateTransactionException failure ->
+                failure.getCause() != null
+                        && !(failure.getMostSpecificCause() instanceof SQLException sql
+                                && ABORTED.equals(sql.getSQLState()));
+            case SQLException sql ->
+                sql instanceof SQLTransientConnectionException
+                        || NO_CONNECTION.contains(String.valueOf(sql.getSQLState()));
+            default -> cause instanceof CannotGetJdbcConnectionException;
+        };
     }
 
     /// A server has taken the request, and it was slow, in conflict, or for a wrong topic. If the server went down
@@ -85,8 +94,11 @@ final class OtherServers {
     private static boolean mayBelongToTheMessage(Throwable cause) {
         return cause instanceof SQLException
                 || cause instanceof ConcurrencyFailureException
-                || cause instanceof NestedTransactionNotSupportedException
+                || cause instanceof CannotCreateTransactionException
                 || cause instanceof UnknownTopicOrPartitionException
-                || cause instanceof AuthorizationException;
+                || cause instanceof AuthorizationException
+                // Kafka's producer tells a missing partition only in words.
+                || (cause instanceof TimeoutException
+                        && String.valueOf(cause.getMessage()).contains("with partition count"));
     }
 }

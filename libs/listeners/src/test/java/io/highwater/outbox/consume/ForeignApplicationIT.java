@@ -65,7 +65,13 @@ class ForeignApplicationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"body text", "consumer text, message_id text"})
+    @ValueSource(
+            strings = {
+                "body text",
+                "consumer text, message_id text",
+                "consumer text, message_id text UNIQUE",
+                "consumer text, message_id text, UNIQUE (consumer, message_id, received_at)"
+            })
     void aTableOfTheApplicationIsLeftAlone(String columns) {
         jdbc.execute("CREATE TABLE inbox_message (received_at timestamptz, %s)".formatted(columns));
         jdbc.execute("INSERT INTO inbox_message VALUES ('2020-01-01')");

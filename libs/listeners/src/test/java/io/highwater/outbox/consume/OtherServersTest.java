@@ -39,6 +39,9 @@ class OtherServersTest {
                 new QueryTimeoutException("slow", new SQLException("statement timeout", "57014")),
                 new DataAccessResourceFailureException("slow", new SQLException("socket timeout", "08006")),
                 new OptimisticLockingFailureException("stale"),
+                new CannotCreateTransactionException("no savepoint", new SQLException("aborted", "25P02")),
+                new CannotCreateTransactionException("already marked as rollback-only"),
+                new TimeoutException("Partition 7 of topic t with partition count 1 is not present in metadata"),
                 new NestedTransactionNotSupportedException("no savepoints"),
                 new TimeoutException("no metadata", new UnknownTopicOrPartitionException()),
                 new TopicAuthorizationException("forbidden"));

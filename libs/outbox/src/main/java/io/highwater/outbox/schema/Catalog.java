@@ -2,6 +2,7 @@ package io.highwater.outbox.schema;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What PostgreSQL's catalog says about the tables of the libraries. Tables are given by their default names.
@@ -13,8 +14,9 @@ public final class Catalog {
         SELECT nspname, ARRAY(
             SELECT attname::text FROM pg_attribute WHERE attrelid = t.oid
             UNION SELECT i.relname::text FROM pg_index JOIN pg_class i ON i.oid = indexrelid WHERE indrelid = t.oid
-            UNION SELECT 'a unique key with ' || attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid
-                WHERE indrelid = t.oid AND indisunique AND attnum = ANY (indkey))
+            UNION SELECT format('a unique key (%s)', string_agg(attname, ', ' ORDER BY attname))
+                FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = ANY (indkey[0 : indnkeyatts - 1])
+                WHERE indrelid = t.oid AND indisunique AND indpred IS NULL GROUP BY indexrelid)
         FROM pg_class t JOIN pg_namespace n ON n.oid = relnamespace
         WHERE relname = :table AND (nspname = :schema OR :schema = '' AND nspname = ANY (current_schemas(false)))
         ORDER BY array_position(current_schemas(false), nspname) LIMIT 1\
@@ -105,7 +107,9 @@ public final class Catalog {
     /// An index keeps its name when its table is renamed.
     private List<String> lacking(Found table, Schema.Mark mark) {
         return mark.parts().stream()
-                .filter(part -> !table.parts().contains(part) && !table.parts().contains(tables.nameOf(part)))
+                .filter(part -> Stream.of(part.split(" or "))
+                        .noneMatch(name ->
+                                table.parts().contains(name) || table.parts().contains(tables.nameOf(name))))
                 .toList();
     }
 

@@ -23,7 +23,8 @@ public record Schema(String name, String table, List<String> scripts, int requir
     /// What a script leaves in the catalog. Each script has at least one.
     ///
     /// @param version the script's number, from 1
-    /// @param parts   names of columns and indexes of the table, or `a unique key with ` and a column
+    /// @param parts   names of columns and indexes of the table, or `a unique key (a, b)` with its columns in
+    ///                alphabetical order. `x or y` asks for one of two
     public record Mark(int version, String table, List<String> parts) {
         public Mark(int version, String table, String... parts) {
             this(version, table, List.of(parts));
