@@ -656,10 +656,11 @@
               <!-- It has another parent. -->
               <include>examples/tested-with-kit/src/**/*.java</include>
             </includes>
-            <!-- The formatter would wrap a long line of a /// comment too, but leave the slashes off the rest. -->
+            <!-- The formatter would wrap a long line of a /// comment too, but leave the slashes off the rest.
+                 From the second line on, it counts the indentation twice. -->
             <replaceRegex>
               <name>wrap-documentation-comments</name>
-              <searchRegex>(^(?=.{121}) *///|\G(?!\A)(?=.{101}))( +\S.{0,96})(?= \S)</searchRegex>
+              <searchRegex>(^(?=.{121}|(?= {4}.{113}| {8}.{105})(?&lt;=///.{0,200}\n)) *///|\G(?!\A)(?=.{101}))( +\S.{0,96})(?= \S)</searchRegex>
               <replacement>$1$2&#10;///</replacement>
             </replaceRegex>
             <palantirJavaFormat>
