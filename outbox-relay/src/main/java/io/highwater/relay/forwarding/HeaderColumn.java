@@ -19,12 +19,10 @@ final class HeaderColumn {
 
     private HeaderColumn() {}
 
-    /// Whether the library cannot have written this value. Debezium hands over `jsonb` and other types as strings too,
-    /// but with a schema that has a name.
-    static boolean holdsOtherData(Schema column, String value) {
-        return column.name() != null
-                || value.equals(column.defaultValue())
-                || parse(value).isEmpty();
+    /// Empty if the library cannot have written this value. Debezium hands over `jsonb` and other types as
+    /// strings too, but with a schema that has a name.
+    static Optional<Map<String, byte[]>> parse(String value, Schema column) {
+        return column.name() != null || value.equals(column.defaultValue()) ? Optional.empty() : parse(value);
     }
 
     /// Empty if the text is no JSON object, or has invalid Base64.

@@ -47,8 +47,7 @@ public final class RowMapper {
             return new Mapping.Skip();
         }
         var columns = textColumns(after);
-        dropOtherData(columns, after.schema());
-        var mapping = map(columns);
+        var mapping = map(columns, ownHeaders(columns, after.schema()));
         return "r".equals(change.get("op")) && mapping instanceof Mapping.Forward(var row, var _) && isSent.test(row)
                 ? new Mapping.Skip()
                 : mapping;
@@ -58,9 +57,17 @@ public final class RowMapper {
     ///
     /// @param columns those that hold text, by name
     public static Mapping map(Map<String, String> columns) {
+        var own = HeaderColumn.parse(columns.getOrDefault("headers", "{}"));
+        if (own.isEmpty()) {
+            LOG.warn("a row's column headers is left out: it holds no JSON object of headers");
+        }
+        return map(columns, own.orElse(Map.of()));
+    }
+
+    private static Mapping map(Map<String, String> columns, Map<String, byte[]> ownHeaders) {
         try {
             var row = read(columns);
-            return new Mapping.Forward(row, toRecord(row));
+            return new Mapping.Forward(row, toRecord(row, ownHeaders));
         } catch (MalformedRow malformed) {
             return new Mapping.Refuse(new Refusal(malformed.reason, malformed.detail, columns));
         }
@@ -84,16 +91,24 @@ public final class RowMapper {
         return columns;
     }
 
-    private void dropOtherData(Map<String, String> columns, Schema table) {
+    /// Other data in that column is removed from `columns`, so that a redrive from the quarantine does not send it.
+    private Map<String, byte[]> ownHeaders(Map<String, String> columns, Schema table) {
         var value = columns.get("headers");
-        if (value != null && HeaderColumn.holdsOtherData(table.field("headers").schema(), value)) {
-            columns.remove("headers");
-            if (!hasWarned.getAndSet(true)) {
-                LOG.warn(
-                        "rows are sent without their column headers where it is not of type text, has its default, or holds no JSON object of headers: {}",
-                        table.name());
-            }
+        if (value == null) {
+            return Map.of();
         }
+        var own = HeaderColumn.parse(value, table.field("headers").schema());
+        if (own.isPresent()) {
+            return own.get();
+        }
+        columns.remove("headers");
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "rows are sent without their column headers where it is not of type text, has its default,"
+                            + " or holds no JSON object of headers: {}",
+                    table.name());
+        }
+        return Map.of();
     }
 
     private static OutboxRow read(Map<String, String> columns) throws MalformedRow {
@@ -148,7 +163,7 @@ public final class RowMapper {
         return value.length() <= 80 ? value : value.substring(0, 80) + "…";
     }
 
-    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row) {
+    private static ProducerRecord<byte[], byte[]> toRecord(OutboxRow row, Map<String, byte[]> ownHeaders) {
         var timestamp = row.created().toEpochMilli();
         var record = new ProducerRecord<>(
                 row.topic(),
@@ -168,8 +183,8 @@ public final class RowMapper {
         add(headers, "ce_causationid", row.causationId());
         add(headers, "traceparent", row.traceparent());
         add(headers, "tracestate", row.tracestate());
-        if (row.headers() != null) {
-            HeaderColumn.parse(row.headers()).ifPresent(own -> addOwn(headers, own));
+        if (!ownHeaders.isEmpty()) {
+            addOwn(headers, ownHeaders);
         }
         return record;
     }

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
 public record Prerequisites(Source source, Connection connection) {
-    /// Columns of the application's own may be left out. Through JSON, because PostgreSQL 14 has neither of the two.
+    /// Columns of the application's own may be left out. Through JSON, because PostgreSQL 14 has no
+    /// `prqual` or `prattrs`.
     private static final String LEAVES_OUT = """
         SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid
         WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (

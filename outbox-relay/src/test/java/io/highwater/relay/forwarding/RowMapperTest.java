@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -61,6 +62,20 @@ class RowMapperTest {
         }
 
         assertThat(log).containsOnlyOnce("without their column headers");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aRedrivenRowKeepsItsHeadersOrIsSentWithAWarning(CapturedOutput log) {
+        var columns = new HashMap<String, String>();
+        OutboxEvents.rowWith("headers", "{\"tenant\": \"north\"}")
+                .forEach((name, value) -> columns.put(name, (String) value));
+        assertThat(headers(((Mapping.Forward) RowMapper.map(columns)).record())).containsEntry("tenant", "north");
+
+        columns.put("headers", "tenant=north");
+
+        assertThat(RowMapper.map(columns)).isInstanceOf(Mapping.Forward.class);
+        assertThat(log).containsOnlyOnce("headers is left out");
     }
 
     @Test
