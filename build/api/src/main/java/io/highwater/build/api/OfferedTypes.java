@@ -13,6 +13,7 @@ import java.lang.classfile.attribute.InnerClassesAttribute;
 import java.lang.classfile.attribute.NestMembersAttribute;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayDeque;
@@ -53,10 +54,18 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
             System.err.println("Usage: OfferedTypes BUILT_CHECKOUT JAR");
             System.exit(2);
         }
-        Files.write(Path.of(arguments[1]), of(Path.of(arguments[0])).toJar());
+        try {
+            Files.write(Path.of(arguments[1]), of(Path.of(arguments[0])).toJar());
+        } catch (NoSuchFileException e) {
+            System.err.println(
+                    e.getFile() + " is missing. Name a checkout, and run mvn -Pquick -DskipTests package there.");
+            System.exit(1);
+        }
     }
 
     /// The public types of the libraries, [#OF_THE_BROKER], and all that their signatures name.
+    ///
+    /// @throws NoSuchFileException if a module is not built: a baseline without its types would let them go
     static OfferedTypes of(Path checkout) throws IOException {
         var all = classesBelow(checkout.resolve("libs"));
         var open = new ArrayDeque<>(OF_THE_BROKER);
@@ -98,8 +107,9 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         var classes = new HashMap<String, ClassModel>();
         var modules = MODULE.matcher(Files.readString(folder.resolve("pom.xml")));
         while (modules.find()) {
-            var output = folder.resolve(modules.group(1)).resolve("target/classes/io/highwater");
-            if (Files.isDirectory(output) && !TOOLS.contains(modules.group(1))) {
+            var module = folder.resolve(modules.group(1));
+            var output = module.resolve("target/classes/io/highwater");
+            if (Files.isDirectory(module.resolve("src/main/java")) && !TOOLS.contains(modules.group(1))) {
                 try (var files = Files.find(
                         output, Integer.MAX_VALUE, (file, _) -> file.toString().endsWith(".class"))) {
                     for (var file : files.toList()) {

@@ -37,7 +37,7 @@ final class Incompatibilities {
         var kept = Declarations.of(current);
         Declarations.of(released).stream()
                 .filter(declaration -> !kept.contains(declaration))
-                .forEach(declaration -> found.lines.add("no longer true: " + declaration));
+                .forEach(declaration -> found.lines.add("must stay true: " + declaration));
         return found.lines;
     }
 
