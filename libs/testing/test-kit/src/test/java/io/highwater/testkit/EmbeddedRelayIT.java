@@ -43,6 +43,8 @@ class EmbeddedRelayIT {
         execute("GRANT SELECT ON outbox_event TO courier");
         assertRefused(broker, login, "run ALTER ROLE courier REPLICATION");
         execute("ALTER ROLE courier REPLICATION");
+        // Of two outboxes, the relay reads the one in the publication outbox.
+        execute("CREATE TABLE fee_event (LIKE outbox_event); CREATE PUBLICATION fees FOR TABLE fee_event");
 
         try (var _ = broker.startRelay(login)) {
             var loans = broker.published("loans");
