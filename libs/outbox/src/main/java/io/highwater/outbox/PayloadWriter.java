@@ -2,6 +2,7 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.outbox.internal.json.RoundTrip;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Encodes payloads, and finds those that a listener could not read as the same class.
+/// Encodes payloads, and finds those that a listener could not read as the same class, or with the same values.
 ///
 /// Thread-safety: any thread.
 public final class PayloadWriter {
@@ -17,8 +18,10 @@ public final class PayloadWriter {
 
     private final JsonMapper json;
     private final @Nullable PayloadReader reader;
+    private final RoundTrip roundTrip;
     private final boolean refuses;
     private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> knownToDiffer = ConcurrentHashMap.newKeySet();
 
     /// Writes every payload, and warns once for each class that does not pass the [PayloadReader].
     public PayloadWriter(JsonMapper json) {
@@ -33,6 +36,7 @@ public final class PayloadWriter {
     private PayloadWriter(JsonMapper json, @Nullable PayloadReader reader, boolean refuses) {
         this.json = json;
         this.reader = reader;
+        this.roundTrip = new RoundTrip(json);
         this.refuses = refuses;
     }
 
@@ -42,12 +46,26 @@ public final class PayloadWriter {
         var text = json.writeValueAsString(payload);
         if (reader != null && !warnedOf.contains(payload.getClass())) {
             try {
-                reader.read(text.getBytes(UTF_8), type, payload.getClass());
+                compare(payload, reader.read(text.getBytes(UTF_8), type, payload.getClass()), type);
             } catch (RuntimeException | StackOverflowError e) { // also from the application's deserializers
                 report(payload.getClass(), type, e);
             }
         }
         return text;
+    }
+
+    /// Only warns: the listeners may have other classes.
+    private void compare(Object payload, Object copy, String type) {
+        if (knownToDiffer.contains(payload.getClass()) || (payload instanceof Record && payload.equals(copy))) {
+            return;
+        }
+        var differences = roundTrip.differences(payload, copy);
+        if (!differences.isEmpty() && knownToDiffer.add(payload.getClass())) {
+            LOG.warn(
+                    "{} is published, but a listener would read other values: {}",
+                    type,
+                    LogText.of(differences.getFirst()));
+        }
     }
 
     private void report(Class<?> unreadable, String type, Throwable cause) {

@@ -12,9 +12,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
 import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.UUID;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -150,6 +153,40 @@ class PayloadReaderTest {
                 .withMessageContaining("Shape");
         assertThat(new PayloadWriter(json, false).write(payload, "Drawing.v1")).contains("radius");
         assertThat(log).doesNotContain("Drawing.v1");
+    }
+
+    @Test
+    void aFinalListAndTheOffsetOfATimeArrive() {
+        var stay = message("{\"arrival\": \"2030-05-02T07:30+09:00\", \"basket\": {\"cents\": [12000]}}");
+        var inUtc = new PayloadReader(
+                json.rebuild().defaultTimeZone(TimeZone.getTimeZone("UTC")).build());
+
+        assertThat(reader.read(stay, Stay.class).basket().getCents()).containsExactly(12_000L);
+        assertThat(reader.read(stay, Stay.class).arrival()).hasToString("2030-05-02T07:30+09:00");
+        assertThat(inUtc.read(stay, Stay.class).arrival()).hasToString("2030-05-01T22:30Z");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aValueThatWouldArriveChangedIsNamedOnce(CapturedOutput log) {
+        var writer = new PayloadWriter(json, true);
+        var tokyo = ZonedDateTime.parse("2030-05-02T07:30+09:00[Asia/Tokyo]");
+
+        writer.write(new Stay(tokyo.withFixedOffsetZone(), new Basket()), "Offset.v1");
+        writer.write(new Stay(tokyo, new Basket()), "Stay.v1");
+
+        assertThat(writer.write(new Stay(tokyo, new Basket()), "Stay.v1")).doesNotContain("Asia");
+        assertThat(log).containsOnlyOnce("Stay.arrival").doesNotContain("Offset.v1");
+    }
+
+    record Stay(ZonedDateTime arrival, Basket basket) {}
+
+    static class Basket {
+        private final List<Long> cents = new ArrayList<>();
+
+        public List<Long> getCents() {
+            return cents;
+        }
     }
 
     @JsonDeserialize(using = NeverRead.class)

@@ -6,6 +6,7 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.json.ExactReader;
 import io.highwater.outbox.schema.Catalog;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.Tables;
@@ -51,6 +52,7 @@ public class SagaSteps {
     private final Tables tables;
     private final Outbox outbox;
     private final JsonMapper json;
+    private final ExactReader reader;
     private final Clock clock;
     private final BatchWriter<Done> replied = new BatchWriter<>(this::store);
 
@@ -63,6 +65,7 @@ public class SagaSteps {
         this.tables = tables;
         this.outbox = outbox;
         this.json = json;
+        this.reader = new ExactReader(json);
         this.clock = clock;
     }
 
@@ -192,7 +195,7 @@ public class SagaSteps {
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException("the stored reply %s is not %s, nor permitted by it"
                         .formatted(stored.replyType(), replies.getSimpleName())));
-        return replies.cast(json.readValue(stored.reply(), type));
+        return replies.cast(reader.read(type, it -> it.readValue(stored.reply())));
     }
 
     private static Stream<Class<?>> classesOf(Class<?> type) {

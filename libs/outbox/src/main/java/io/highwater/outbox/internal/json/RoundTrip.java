@@ -1,0 +1,184 @@
+package io.highwater.outbox.internal.json;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Compares an object with the copy that was read from its JSON, field by field: many classes have no `equals`, and
+/// none names the field that differs.
+///
+/// Thread-safety: any thread.
+public final class RoundTrip {
+    private final JsonMapper json;
+    private final Map<Class<?>, List<BeanField>> fields = new ConcurrentHashMap<>();
+
+    /// @param json has written the objects
+    public RoundTrip(JsonMapper json) {
+        this.json = json;
+    }
+
+    /// The losses come first.
+    public List<Difference> differences(Object given, Object copy) {
+        var comparison = new Comparison(given, copy);
+        comparison.values(new Place(given.getClass().getSimpleName(), JsonPointer.empty()), given, copy);
+        comparison.found.sort(Comparator.comparing(difference -> !difference.isLoss()));
+        return comparison.found;
+    }
+
+    private static boolean isBean(Object value) {
+        var loader = value.getClass().getClassLoader();
+        return loader != null
+                && !loader.equals(ClassLoader.getPlatformClassLoader())
+                && !(value instanceof Enum<?> || value instanceof JsonNode);
+    }
+
+    private static boolean hasEquals(Object value) {
+        return ClassUtils.getMethod(value.getClass(), "equals", Object.class).getDeclaringClass() != Object.class;
+    }
+
+    /// By its text too, because an `AtomicLong` has no `equals`, and that of a `URL` asks the DNS.
+    private static boolean isSameScalar(Object given, Object copy) {
+        return (given.getClass() == copy.getClass()
+                        && !(given instanceof Date)
+                        && given.toString().equals(copy.toString()))
+                || Objects.deepEquals(given, copy);
+    }
+
+    private record Place(String field, JsonPointer at) {
+        Place element(int index) {
+            return new Place(field + "[" + index + "]", at.appendIndex(index));
+        }
+
+        Place entry(String key) {
+            return new Place(field + "[" + key + "]", at.appendProperty(key));
+        }
+
+        Place member(BeanField member) {
+            var name = member.jsonName();
+            return new Place(field + "." + member.field().getName(), name == null ? at : at.appendProperty(name));
+        }
+    }
+
+    /// Lives for one call.
+    private final class Comparison {
+        private final List<Difference> found = new ArrayList<>();
+        private final Set<Object> visitedCopies = Collections.newSetFromMap(new IdentityHashMap<>());
+        private final SingletonSupplier<JsonNode> givenJson;
+        private final SingletonSupplier<JsonNode> copyJson;
+
+        Comparison(Object given, Object copy) {
+            givenJson = SingletonSupplier.of(() -> JsonValues.parse(json.writeValueAsString(given)));
+            copyJson = SingletonSupplier.of(() -> JsonValues.parse(json.writeValueAsString(copy)));
+        }
+
+        void values(Place place, @Nullable Object given, @Nullable Object copy) {
+            if (given == null || copy == null) {
+                if (given != null || copy != null) {
+                    report(place, given, copy, false);
+                }
+            } else if (given instanceof Optional<?> one && copy instanceof Optional<?> other) {
+                values(place, one.orElse(null), other.orElse(null));
+            } else if (given instanceof Object[] one && copy instanceof Object[] other) {
+                elements(place, Arrays.asList(one), Arrays.asList(other));
+            } else if (given instanceof Collection<?> one && copy instanceof Collection<?> other) {
+                elements(place, one, other);
+            } else if (given instanceof Map<?, ?> one && copy instanceof Map<?, ?> other) {
+                entries(place, one, other);
+            } else if (isBean(given)) {
+                beans(place, given, copy);
+            } else if (!isSameScalar(given, copy)) {
+                report(place, given, copy, false);
+            }
+        }
+
+        private void elements(Place place, Collection<?> given, Collection<?> copy) {
+            if (given.size() != copy.size()) {
+                report(place, given, copy, false);
+                return;
+            }
+            var copies = (copy instanceof Set<?> && !(copy instanceof SequencedSet<?>) ? inOrderOf(given, copy) : copy)
+                    .iterator();
+            int index = 0;
+            for (var element : given) {
+                values(place.element(index++), element, copies.next());
+            }
+        }
+
+        private Collection<?> inOrderOf(Collection<?> given, Collection<?> copy) {
+            var ranks = new HashMap<String, Integer>();
+            given.forEach(element -> ranks.putIfAbsent(json.writeValueAsString(element), ranks.size()));
+            return copy.stream()
+                    .sorted(Comparator.comparing(element -> ranks.getOrDefault(json.writeValueAsString(element), -1)))
+                    .toList();
+        }
+
+        private void entries(Place place, Map<?, ?> given, Map<?, ?> copy) {
+            if (new HashSet<>(given.keySet()).equals(new HashSet<>(copy.keySet()))) {
+                given.forEach((key, value) -> values(place.entry(String.valueOf(key)), value, copy.get(key)));
+            } else {
+                report(new Place(place.field + ".keySet()", place.at), given, copy, false);
+            }
+        }
+
+        private void beans(Place place, Object given, Object copy) {
+            if (given.getClass() != copy.getClass()) {
+                report(
+                        place,
+                        given,
+                        copy,
+                        copy.getClass().isInstance(given) && !given.getClass().isAnonymousClass());
+            } else if (visitedCopies.add(copy)) {
+                for (var field : fields.computeIfAbsent(given.getClass(), type -> BeanField.of(type, json))) {
+                    if (field.jsonName() != null) {
+                        values(place.member(field), field.valueIn(given), field.valueIn(copy));
+                    } else if (!field.isEqualIn(given, copy)) {
+                        unwritten(place.member(field), field, given, copy);
+                    }
+                }
+            }
+        }
+
+        /// It may be a cache or a lock, or be written under another name. Its class tells whether it matters.
+        private void unwritten(Place place, BeanField field, Object owner, Object ownerCopy) {
+            var given = field.valueIn(owner);
+            var copy = field.valueIn(ownerCopy);
+            int before = found.size();
+            values(place, given, copy);
+            if (found.size() > before) {
+                found.subList(before, found.size()).clear();
+                var isState = given == null || copy == null || hasEquals(given);
+                report(
+                        place,
+                        given,
+                        copy,
+                        isState && (hasEquals(owner) ? !owner.equals(ownerCopy) : field.isExposed()));
+            }
+        }
+
+        /// @param isLoss even if both write the same JSON
+        private void report(Place place, @Nullable Object given, @Nullable Object copy, boolean isLoss) {
+            var sameJson = JsonValues.of(givenJson.obtain().at(place.at))
+                    .equals(JsonValues.of(copyJson.obtain().at(place.at)));
+            found.add(new Difference(place.field, place.at, given, copy, isLoss || !sameJson));
+        }
+    }
+}
