@@ -1,4 +1,5 @@
 <configuration>
   <include resource="org/springframework/boot/logging/logback/base.xml"/>
   <root level="ERROR"/>
+  <logger name="io.highwater.saga.internal.data" level="WARN"/>
 </configuration>

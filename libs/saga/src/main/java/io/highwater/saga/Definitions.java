@@ -1,11 +1,17 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.LogText;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.engine.Saga;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.Step;
+import io.highwater.saga.internal.data.DataCodec;
+import io.highwater.saga.internal.data.JsonCopier;
+import io.highwater.saga.internal.data.SagaJson;
+import io.highwater.saga.store.ExactData;
 import io.highwater.saga.store.StoredSaga;
 import io.highwater.saga.store.Version;
 import java.util.Collections;
@@ -16,17 +22,15 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The definitions of an application, by type and version.
 final class Definitions {
     private final Map<String, NavigableMap<Integer, SagaDefinition<?>>> byType = new TreeMap<>();
-    private final JsonMapper json;
+    private final SagaJson json;
     private final Vocabulary vocabulary;
 
     /// @param json writes and reads the data of sagas
-    Definitions(List<SagaDefinition<?>> definitions, JsonMapper json) {
+    Definitions(List<SagaDefinition<?>> definitions, SagaJson json) {
         this.json = json;
         for (var definition : definitions) {
             var versions = byType.computeIfAbsent(definition.type(), type -> new TreeMap<>());
@@ -97,25 +101,18 @@ final class Definitions {
         return definition;
     }
 
-    /// The data of a saga as JSON.
-    ///
-    /// @throws IllegalArgumentException when it cannot be read back, which would stop the saga at its next reply
-    String write(Object data, SagaDefinition<?> definition) {
-        try {
-            var written = json.writeValueAsString(data);
-            json.readValue(written, definition.dataType());
-            return written;
-        } catch (JacksonException e) {
-            throw new IllegalArgumentException(
-                    "Jackson cannot write and read the data of %s: %s".formatted(definition, e.getOriginalMessage()),
-                    e);
-        }
+    <D> DataCodec<D> codec(SagaDefinition<D> definition) {
+        return new DataCodec<>(json, definition);
     }
 
-    /// @throws JacksonException when it cannot be read back
+    /// @param loaded the data that was read from `stored`
+    <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, ExactData stored) {
+        return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored));
+    }
+
+    /// @throws IllegalArgumentException when it cannot be read back
     StoredSaga.Reply write(Object reply) {
-        var written = json.writeValueAsString(reply);
-        json.readValue(written, reply.getClass());
+        var written = new DataCodec<>(json, reply.getClass()).writeMessage(reply);
         return new StoredSaga.Reply(MessageTypes.of(reply.getClass()).orElseThrow(), written);
     }
 
@@ -127,21 +124,22 @@ final class Definitions {
                     .classOf(reply.type())
                     .orElseThrow(() -> new StrandedException(
                             saga, "which no longer reads %s: restore that reply".formatted(reply.type())));
-            replies.put(step, read(saga, reply.json(), type));
+            replies.put(step, read(saga, new ExactData(reply.json()), new DataCodec<>(json, type)));
         });
-        return new Saga<>(saga.id(), saga.businessKey(), read(saga, saga.data(), definition.dataType()), replies);
+        return new Saga<>(saga.id(), saga.businessKey(), read(saga, saga.fullData(), codec(definition)), replies);
     }
 
-    private <T> T read(StoredSaga saga, String stored, Class<T> type) {
+    private <T> T read(StoredSaga saga, ExactData stored, DataCodec<T> codec) {
         try {
-            return json.readValue(stored, type);
-        } catch (JacksonException e) {
+            return codec.read(stored);
+        } catch (IllegalArgumentException e) {
             var stranded = new StrandedException(
                     saga,
-                    "whose class %s cannot read the data of saga %s: restore the class, and give the new one to version %s"
+                    "whose class %s cannot read the data of saga %s (%s): migrate the data, or restore the class and give the new one to version %s"
                             .formatted(
-                                    type.getSimpleName(),
+                                    codec.type().getSimpleName(),
                                     saga.id(),
+                                    LogText.of(e.getMessage()),
                                     newest(saga.type()).version() + 1));
             stranded.initCause(e);
             throw stranded;

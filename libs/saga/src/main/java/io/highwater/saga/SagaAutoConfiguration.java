@@ -16,6 +16,7 @@ import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.TransactionGuard;
 import io.highwater.outbox.transaction.TransactionHeartbeat;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
@@ -92,7 +93,8 @@ public final class SagaAutoConfiguration {
 
     @Bean
     Definitions highwaterSagaDefinitions(ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
-        return new Definitions(beans.stream().toList(), json.getIfUnique(JsonMapper::shared));
+        return new Definitions(
+                beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared), settings.strictData()));
     }
 
     /// Before anything listens. With `highwater.schema.mode=none`, a start does not touch the database.

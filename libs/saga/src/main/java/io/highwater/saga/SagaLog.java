@@ -27,6 +27,11 @@ record SagaLog(boolean withBusinessKey) {
         line.log(() -> message(saga, entry));
     }
 
+    /// Before the commit, which the same failure may prevent.
+    void thrown(StoredSaga saga, Throwable cause) {
+        LOG.atWarn().setCause(cause).log("a function of the definition threw for saga {}", saga.id());
+    }
+
     String message(StoredSaga saga, TimelineEntry entry) {
         var whose = withBusinessKey ? " (%s %s)".formatted(saga.type(), saga.businessKey()) : "";
         return LogText.of(sentence(saga, entry) + whose);

@@ -46,6 +46,7 @@ final class SagaOutlet {
     }
 
     void release(StoredSaga saga, Moved moved) {
+        moved.thrown().forEach(cause -> log.thrown(saga, cause));
         store.note(saga.id(), moved.timeline());
         moved.commands().forEach(command -> send(saga, command));
         AfterCommit.run(() -> moved.timeline().forEach(entry -> tell(saga, entry)));

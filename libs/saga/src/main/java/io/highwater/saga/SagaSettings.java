@@ -26,6 +26,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param maxDeadlineDelay How long a deadline waits at most for the sagas' group to read the messages that came
 ///                        before it.
 /// @param keepEarly       How long a reply or a cancellation is kept whose saga has not started.
+/// @param strictData      Whether each warning about the data of a saga is an error.
+/// @param localThreads    How many local steps run at once, each with a connection to the database. One step gets at
+///                        most half of the threads.
 @ConfigurationProperties("highwater.saga")
 public record SagaSettings(
         @Nullable String group,
@@ -37,7 +40,9 @@ public record SagaSettings(
         @DefaultValue("businessKey") String businessKeyName,
         @DefaultValue("true") boolean logBusinessKey,
         @DefaultValue("2m") Duration maxDeadlineDelay,
-        @DefaultValue("10m") Duration keepEarly) {
+        @DefaultValue("10m") Duration keepEarly,
+        @DefaultValue("false") boolean strictData,
+        @DefaultValue("4") int localThreads) {
     @ConstructorBinding
     public SagaSettings {
         Expiry.requireLongerThanInbox("highwater.saga.keep", keep);
@@ -48,6 +53,9 @@ public record SagaSettings(
         if (Stream.of(maxDeadlineDelay, keepEarly).anyMatch(time -> time.isNegative() || time.toDays() > 365)) {
             throw new IllegalArgumentException(
                     "highwater.saga.max-deadline-delay and keep-early must be from 0 to 365d");
+        }
+        if (localThreads < 1) {
+            throw new IllegalArgumentException("highwater.saga.local-threads must be at least 1");
         }
         if (businessKeyName.isBlank()) {
             throw new IllegalArgumentException("highwater.saga.business-key-name must not be empty");
@@ -74,6 +82,33 @@ public record SagaSettings(
                 true,
                 Duration.ofMinutes(2),
                 Duration.ofMinutes(10));
+    }
+
+    /// With the defaults of the other settings.
+    public SagaSettings(
+            @Nullable String group,
+            Duration scanInterval,
+            Duration grace,
+            Duration metricsInterval,
+            Duration keep,
+            boolean allowStranded,
+            String businessKeyName,
+            boolean logBusinessKey,
+            Duration maxDeadlineDelay,
+            Duration keepEarly) {
+        this(
+                group,
+                scanInterval,
+                grace,
+                metricsInterval,
+                keep,
+                allowStranded,
+                businessKeyName,
+                logBusinessKey,
+                maxDeadlineDelay,
+                keepEarly,
+                false,
+                4);
     }
 
     String groupOf(String application) {

@@ -26,6 +26,12 @@ final class StrandedSagas {
     void check(boolean allowed) {
         var flaws =
                 cohorts().stream().flatMap(cohort -> flawOf(cohort).stream()).toList();
+        if (flaws.isEmpty()) { // The oldest saga may have no value in a field that was renamed.
+            flaws = views.cohortsByField().stream()
+                    .flatMap(cohort -> flawOf(cohort).stream())
+                    .limit(1)
+                    .toList();
+        }
         if (flaws.isEmpty()) {
             return;
         }

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -45,19 +46,24 @@ final class Turns {
 
     /// Empty when the type has a saga with this key already.
     <D> Optional<UUID> start(SagaDefinition<D> definition, String businessKey, Object data, String traceparent) {
-        var saga = new Saga<>(
-                UuidV7.next(clock), businessKey, definition.dataType().cast(data));
-        var moved = new SagaMachine<>(definition).start(saga, now());
+        var codec = definitions.codec(definition);
+        var encoded = codec.write(data);
+        var saga = new Saga<>(UuidV7.next(clock), businessKey, encoded.copy());
+        var moved =
+                definitions.machine(definition, saga.data(), encoded.stored()).start(saga, now());
         var stored = new StoredSaga(
                 saga.id(),
                 definition.type(),
                 definition.version(),
                 definition.outline(),
                 businessKey,
-                definitions.write(data, definition),
+                encoded.stored().json(),
                 moved.state(),
                 traceparent,
-                moved.state().startedAt());
+                moved.state().startedAt(),
+                Map.of(),
+                false,
+                codec.fitsJsonb(encoded.stored()) ? null : encoded.stored());
         if (!store.add(stored)) {
             return Optional.empty();
         }
@@ -93,7 +99,9 @@ final class Turns {
             var replies = new HashMap<>(before.replies());
             replies.keySet().retainAll(changed.replies().keySet());
             changed.replies().forEach((step, reply) -> replies.computeIfAbsent(step, key -> definitions.write(reply)));
-            after = after.with(definitions.write(changed.data(), definitions.toRun(before)), replies);
+            var codec = definitions.codec(definitions.toRun(before));
+            var data = codec.update(before.fullData(), changed.data());
+            after = after.with(data.json(), codec.fitsJsonb(data) ? null : data, replies);
         }
         store.move(before, after);
         release(after, moved);
@@ -114,8 +122,9 @@ final class Turns {
     }
 
     private <D> Running<D> running(StoredSaga stored, SagaDefinition<D> definition) {
+        var saga = definitions.read(stored, definition);
         return new Running<>(
-                new SagaMachine<>(definition), definitions.read(stored, definition), stored.state(), now());
+                definitions.machine(definition, saga.data(), stored.fullData()), saga, stored.state(), now());
     }
 
     /// The database keeps microseconds; what is compared with it should not be finer.

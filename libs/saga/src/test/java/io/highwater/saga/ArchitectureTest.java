@@ -27,6 +27,7 @@ class ArchitectureTest {
                         "java.util.stream..",
                         "java.time",
                         "java.nio.charset",
+                        "tools.jackson.databind.node",
                         "org.jspecify.annotations")
                 .check(engine);
         noClasses()

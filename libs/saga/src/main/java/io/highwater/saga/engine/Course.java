@@ -2,6 +2,8 @@ package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /// The way through a definition: forward from stage to stage, and back through the compensations.
 ///
@@ -21,19 +23,31 @@ final class Course<D> {
     }
 
     void enter(Stage<D> stage) {
-        for (var step : stage.steps()) {
-            if (step.appliesTo(draft.saga().data())) {
-                dispatch.begin(Leg.ACTION, step.name());
-            } else {
-                draft.mark(step.name(), StepStatus.OMITTED);
-                draft.note(What.STEP_OMITTED, step.name(), "its condition is not met");
-            }
+        stage.steps().forEach(step -> dispatch.reach(step, 1));
+        afterReaching(stage);
+    }
+
+    /// Another attempt for steps of the current stage that have [failed to begin][Draft#failedToBegin].
+    ///
+    /// @param next the number of that attempt, from that of the last one
+    void reachAgain(List<Awaiting> failed, IntUnaryOperator next) {
+        if (!failed.isEmpty()) {
+            failed.forEach(
+                    it -> dispatch.reach(definition.step(it.step()).orElseThrow(), next.applyAsInt(it.attempt())));
+            afterReaching(definition.stageOf(failed.getFirst().step()));
         }
+    }
+
+    private void afterReaching(Stage<D> stage) {
         if (draft.awaited().isEmpty()) {
+            applyReplies(Leg.ACTION, stage.names().getLast());
             forward(stage.names().getLast());
         } else if (stage.kind() == StepKind.WAIT) {
-            draft.awaited().forEach(awaited -> dropUnusableMessage(awaited.step()));
-            stage.names().forEach(this::takeEarlyMessage);
+            var begun = stage.names().stream()
+                    .filter(wait -> draft.status(wait) == StepStatus.WAITING)
+                    .toList();
+            begun.forEach(this::dropUnusableMessage);
+            begun.forEach(this::takeEarlyMessage);
         }
     }
 
@@ -42,8 +56,7 @@ final class Course<D> {
         var replies = definition.replies(Leg.ACTION, wait);
         draft.saga().reply(Leg.ACTION, wait).ifPresent(message -> {
             try {
-                replies.refusal(message);
-                replies.dataAfter(draft.saga().data(), message);
+                draft.dataAfter(replies, message);
             } catch (RuntimeException e) {
                 draft.change(draft.saga().withoutReply(Leg.ACTION, wait));
                 draft.note(
@@ -65,15 +78,18 @@ final class Course<D> {
     void answered(Awaiting awaited, Object message) {
         var replies = definition.replies(awaited.leg(), awaited.step());
         if (replies.changesData(message)) {
-            // If the update throws, this message is to fail, not the one that ends the stage.
-            replies.dataAfter(draft.saga().data(), message);
+            if (draft.awaited().size() > 1) {
+                // If the update throws, this message is to fail, not the one that ends the stage.
+                draft.dataAfter(replies, message);
+            }
             draft.change(draft.saga().withReply(awaited.leg(), awaited.step(), message));
         }
-        var name = message.getClass().getSimpleName();
-        replies.refusal(message).ifPresentOrElse(reason -> refused(awaited.step(), name, reason), () -> {
-            noteSuccess(awaited, name);
+        if (replies.isRefusal(message)) {
+            refused(awaited.step(), message);
+        } else {
+            noteSuccess(awaited, message.getClass().getSimpleName());
             succeeded(awaited);
-        });
+        }
     }
 
     private void noteSuccess(Awaiting awaited, String message) {
@@ -90,7 +106,14 @@ final class Course<D> {
         goPast(awaited, awaited.leg() == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
     }
 
-    void refused(String step, String reply, Failure reason) {
+    /// A refusal counts even if the function for its reason throws.
+    void refused(String step, Object refusal) {
+        var reply = refusal.getClass().getSimpleName();
+        var reason = draft.attempt(
+                        step,
+                        () -> "no reason for " + reply,
+                        () -> definition.replies(Leg.ACTION, step).reasonOf(refusal))
+                .orElse(new Failure(Failure.REFUSED, reply));
         draft.stopAwaiting(step);
         draft.mark(step, StepStatus.REFUSED);
         draft.note(What.STEP_REFUSED, step, reply);
@@ -128,6 +151,15 @@ final class Course<D> {
         breakOff(step, noteExpiry(step));
     }
 
+    /// Compensates, or else calls an operator.
+    void failedAtEachAttempt(Awaiting awaited) {
+        if (draft.canCompensate()) {
+            breakOff(awaited.step(), new Failure(Failure.FAILED, awaited.step() + " failed at each attempt"));
+        } else {
+            callOperator(awaited, "the %s failed at each attempt".formatted(awaited.leg()));
+        }
+    }
+
     void callOperator(Awaiting awaited, String why) {
         draft.await(awaited.withoutTimer());
         draft.note(What.OPERATOR_NEEDED, awaited.step(), why);
@@ -148,14 +180,19 @@ final class Course<D> {
         for (var step : definition.namesInStageOf(stepOfStage)) {
             draft.saga()
                     .reply(leg, step)
-                    .filter(reply -> leg != Leg.ACTION || draft.status(step) != StepStatus.OMITTED)
+                    .filter(reply -> leg != Leg.ACTION || hasBegun(step))
                     .ifPresent(reply -> apply(definition.replies(leg, step), step, reply));
         }
     }
 
+    /// A wait that has not may have an early message.
+    private boolean hasBegun(String step) {
+        return draft.status(step) != StepStatus.OMITTED && draft.status(step) != StepStatus.PENDING;
+    }
+
     private void apply(Replies<D> replies, String step, Object reply) {
         if (replies.changesData(reply)) {
-            draft.change(draft.saga().withData(replies.dataAfter(draft.saga().data(), reply)));
+            draft.change(draft.saga().withData(draft.dataAfter(replies, reply)));
             draft.note(What.DATA_CHANGED, step, reply.getClass().getSimpleName());
         }
     }

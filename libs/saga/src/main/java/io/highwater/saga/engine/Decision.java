@@ -12,14 +12,23 @@ public sealed interface Decision {
     /// @param commands to send, in this order
     /// @param timeline to append to the saga's history, in this order
     /// @param changed  the saga with new data or replies; null when they are as before
+    /// @param thrown   by functions of the definition; the timeline has each as `CODE_FAILED`
     record Moved(
             SagaState state,
             List<Command> commands,
             List<TimelineEntry> timeline,
-            @Nullable Saga<?> changed) implements Decision {
+            @Nullable Saga<?> changed,
+            List<Throwable> thrown)
+            implements Decision {
         public Moved {
             commands = List.copyOf(commands);
             timeline = List.copyOf(timeline);
+            thrown = List.copyOf(thrown);
+        }
+
+        /// Nothing was thrown.
+        public Moved(SagaState state, List<Command> commands, List<TimelineEntry> timeline, @Nullable Saga<?> changed) {
+            this(state, commands, timeline, changed, List.of());
         }
 
         /// With the data and the replies as before.

@@ -4,6 +4,7 @@ import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
+import java.util.Objects;
 
 /// Sets a step going: sends its command, makes its code due, or begins its wait.
 ///
@@ -17,20 +18,25 @@ final class Dispatch<D> {
         this.draft = draft;
     }
 
-    /// With all its patience. A suspended saga holds commands and code back.
+    /// Begins the action of a step, or omits it. If a function throws, the step is awaited until its next attempt.
+    void reach(Step<D> step, int attempt) {
+        beginAction(step.name(), attempt, () -> {
+            if (!(step instanceof Step.Conditional<D>) || step.appliesTo(draft.data())) {
+                dispatch(Leg.ACTION, step.name());
+            } else {
+                draft.stopAwaiting(step.name());
+                draft.mark(step.name(), StepStatus.OMITTED);
+                draft.note(What.STEP_OMITTED, step.name(), "its condition is not met");
+            }
+        });
+    }
+
+    /// With all its patience, and without asking its condition.
     void begin(Leg leg, String step) {
-        var wait = definition.waitOf(step);
-        if (wait.isPresent()) {
-            beginWait(wait.get());
-        } else if (draft.isSuspended()) {
-            draft.await(new Awaiting(leg, step, 0, null));
-            draft.note(What.COMMAND_HELD, step, leg.name());
-        } else if (definition.sendsCommand(step)) {
-            markBegun(leg, step);
-            send(leg, step, 1);
+        if (isPending(leg, step)) {
+            beginAction(step, 1, () -> dispatch(leg, step));
         } else {
-            markBegun(leg, step);
-            draft.await(new Awaiting(leg, step, 1, draft.now()));
+            dispatch(leg, step);
         }
     }
 
@@ -45,8 +51,44 @@ final class Dispatch<D> {
         }
     }
 
+    private void beginAction(String step, int attempt, Runnable beginning) {
+        var untimed = new Awaiting(Leg.ACTION, step, attempt, null);
+        if (!draft.succeeds(step, () -> "could not begin, " + draft.attemptOf(untimed), beginning)) {
+            draft.await(draft.isSuspended() ? untimed : afterFailure(untimed));
+        }
+    }
+
+    /// No reply can come for a last attempt that has failed here, so it is over at once.
+    private Awaiting afterFailure(Awaiting failed) {
+        var due = draft.isLastAttempt(failed)
+                ? draft.now()
+                : endOfPatience(failed.leg(), failed.step(), failed.attempt());
+        return new Awaiting(failed.leg(), failed.step(), failed.attempt(), due);
+    }
+
+    private boolean isPending(Leg leg, String step) {
+        return leg == Leg.ACTION && draft.status(step) == StepStatus.PENDING;
+    }
+
+    /// A suspended saga holds commands and code back.
+    private void dispatch(Leg leg, String step) {
+        var wait = definition.waitOf(step);
+        if (wait.isPresent()) {
+            beginWait(wait.get());
+        } else if (draft.isSuspended()) {
+            draft.await(new Awaiting(leg, step, 0, null));
+            draft.note(What.COMMAND_HELD, step, leg.name());
+        } else if (definition.sendsCommand(step)) {
+            send(leg, step, 1);
+            markBegun(leg, step);
+        } else {
+            markBegun(leg, step);
+            draft.await(new Awaiting(leg, step, 1, draft.now()));
+        }
+    }
+
     private void beginWait(Wait<D> wait) {
-        var end = wait.end(draft.saga().data(), draft.now());
+        var end = wait.end(draft.data(), draft.now());
         draft.mark(wait.name(), StepStatus.WAITING);
         draft.await(new Awaiting(Leg.ACTION, wait.name(), 1, end));
         draft.restartDeadline(end);
@@ -56,10 +98,26 @@ final class Dispatch<D> {
         draft.note(What.WAIT_BEGAN, wait.name(), forWhat + "until " + end);
     }
 
+    /// A command that cannot be built counts as one without a reply, unless its step has yet to begin.
     private void send(Leg leg, String step, int attempt) {
-        draft.await(new Awaiting(leg, step, attempt, endOfPatience(leg, step, attempt)));
-        draft.send(command(leg, step));
-        draft.note(attempt == 1 ? What.COMMAND_SENT : What.COMMAND_SENT_AGAIN, step, leg.name());
+        var awaited = new Awaiting(leg, step, attempt, endOfPatience(leg, step, attempt));
+        if (isPending(leg, step)) {
+            send(awaited);
+        } else if (!draft.succeeds(
+                step,
+                () -> "could not build the %s, %s".formatted(leg, draft.attemptOf(awaited)),
+                () -> send(awaited))) {
+            draft.await(awaited);
+        }
+    }
+
+    private void send(Awaiting awaited) {
+        draft.send(command(awaited.leg(), awaited.step()));
+        draft.await(awaited);
+        draft.note(
+                awaited.attempt() == 1 ? What.COMMAND_SENT : What.COMMAND_SENT_AGAIN,
+                awaited.step(),
+                awaited.leg().name());
     }
 
     private Instant endOfPatience(Leg leg, String step, int attempt) {
@@ -72,8 +130,8 @@ final class Dispatch<D> {
         var exchange = definition.exchange(leg, step);
         var lacksReply = leg == Leg.COMPENSATION && saga.reply(Leg.ACTION, step).isEmpty();
         var build = lacksReply && exchange.withoutReply() != null ? exchange.withoutReply() : exchange.command();
-        return new Command(
-                CommandIds.of(saga.id(), leg, step), exchange.topic(), saga.id(), leg, step, build.apply(draft.ask()));
+        var message = Objects.requireNonNull(build.apply(draft.ask()), "a command must not be null");
+        return new Command(CommandIds.of(saga.id(), leg, step), exchange.topic(), saga.id(), leg, step, message);
     }
 
     private void markBegun(Leg leg, String step) {

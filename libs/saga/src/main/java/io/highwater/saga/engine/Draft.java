@@ -13,15 +13,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 
 /// A [Moved] in the making: the state as the rules change it, and what they send and note.
 ///
 /// Lives for one call; not thread-safe.
 final class Draft<D> {
     private final SagaDefinition<D> definition;
+    private final Copier<D> copier;
     private final Instant now;
     private final List<Command> commands = new ArrayList<>();
     private final List<TimelineEntry> timeline = new ArrayList<>();
+    private final List<Throwable> thrown = new ArrayList<>();
+    private final boolean isStart;
 
     private Saga<D> saga;
     private boolean sagaChanged;
@@ -34,8 +38,10 @@ final class Draft<D> {
     private final Instant startedAt;
     private Instant expiresAt;
 
-    Draft(SagaDefinition<D> definition, Saga<D> saga, SagaState state, Instant now) {
+    Draft(SagaDefinition<D> definition, Copier<D> copier, Saga<D> saga, SagaState state, Instant now) {
         this.definition = definition;
+        this.copier = copier;
+        this.isStart = state.awaiting().isEmpty();
         this.saga = saga;
         this.now = now;
         state.steps().forEach(step -> steps.put(step.name(), step.status()));
@@ -67,7 +73,53 @@ final class Draft<D> {
     }
 
     Exchange.Ask<D> ask() {
-        return new Exchange.Ask<>(saga, failure);
+        return new Exchange.Ask<>(saga.withData(data()), failure);
+    }
+
+    /// A copy, for one function of the definition.
+    D data() {
+        return copyOf(saga.data());
+    }
+
+    /// @throws IllegalArgumentException when it cannot be stored
+    D copyOf(D data) {
+        return copier.copyData(data);
+    }
+
+    /// What a reply would make of the data, as it would be loaded. Throws what its function throws.
+    D dataAfter(Replies<D> replies, Object reply) {
+        return copyOf(replies.dataAfter(data(), copier.copyMessage(reply)));
+    }
+
+    /// Runs functions of the definition, and notes it if one throws. A start has no timeline yet, so it fails instead.
+    ///
+    /// @param what begins the note
+    /// @return empty when one has thrown
+    <T> Optional<T> attempt(String step, Supplier<String> what, Supplier<T> functions) {
+        try {
+            return Optional.of(functions.get());
+        } catch (Throwable e) { // Kotlin and Lombok throw checked exceptions, too.
+            if (isStart) {
+                throw e;
+            }
+            thrown.add(e);
+            note(What.CODE_FAILED, step, what.get() + ": " + e);
+            return Optional.empty();
+        }
+    }
+
+    /// The same without a result.
+    boolean succeeds(String step, Supplier<String> what, Runnable functions) {
+        return attempt(step, what, () -> {
+                    functions.run();
+                    return true;
+                })
+                .isPresent();
+    }
+
+    /// Whether its condition, its time or its command has thrown, so that the step itself has not begun.
+    boolean failedToBegin(Awaiting awaited) {
+        return awaited.leg() == Leg.ACTION && !awaited.isHeld() && status(awaited.step()) == StepStatus.PENDING;
     }
 
     /// Until the pivot or a retriable step is sent. From then on only the reply to the pivot decides.
@@ -111,7 +163,7 @@ final class Draft<D> {
         return Optional.ofNullable(awaiting.get(step));
     }
 
-    /// All awaited commands are of one stage and one leg, and either all are held or none.
+    /// All awaited commands are of one stage and one leg.
     Awaiting first() {
         return awaiting.sequencedValues().getFirst();
     }
@@ -135,7 +187,7 @@ final class Draft<D> {
 
     /// Marks an awaited action, unless it was never sent; compensations and the rejection keep their status.
     void markUnanswered(Awaiting awaited) {
-        if (awaited.leg() == Leg.ACTION && !awaited.isHeld()) {
+        if (awaited.leg() == Leg.ACTION && !awaited.isHeld() && !failedToBegin(awaited)) {
             steps.put(
                     awaited.step(),
                     definition.sendsCommand(awaited.step()) ? StepStatus.UNKNOWN : StepStatus.ABANDONED);
@@ -184,6 +236,7 @@ final class Draft<D> {
                 new SagaState(progress, awaited(), suspended, failure, startedAt, expiresAt),
                 commands,
                 timeline,
-                sagaChanged ? saga : null);
+                sagaChanged ? saga : null,
+                thrown);
     }
 }

@@ -69,7 +69,8 @@ public record Exchange<D>(
     /// see the change, so their commands stay equal when they are sent again. A skipped step changes nothing.
     ///
     /// @param reply  the success, or a refusal that was named before
-    /// @param update returns new data, and has no effects: it may be called several times
+    /// @param update returns the new data. It gets copies that it may change, and has no other effects:
+    ///               it may be called several times
     public <R> Exchange<D> onReply(Class<R> reply, BiFunction<D, R, D> update) {
         return with(replies().withUpdate(reply, update));
     }

@@ -17,7 +17,7 @@ public record Failure(String reason, String detail) {
     /// A participant refused, and gave no reason.
     public static final String REFUSED = "REFUSED";
 
-    /// The code of a local step threw at each attempt.
+    /// The code of a local step, or a function that begins a step, threw at each attempt.
     public static final String FAILED = "FAILED";
 
     boolean isNone() {

@@ -58,7 +58,9 @@ final class Intervention<D> {
             return new Refused("%s %s: from there on the saga only goes forward"
                     .formatted(
                             awaited.step(),
-                            definition.sendsCommand(awaited.step()) ? "was sent" : "follows the decision"));
+                            definition.sendsCommand(awaited.step()) && !draft.failedToBegin(awaited)
+                                    ? "was sent"
+                                    : "follows the decision"));
         }
         draft.setSuspended(false);
         draft.note(What.OPERATOR_COMPENSATED, awaited.step(), operation);
@@ -77,7 +79,7 @@ final class Intervention<D> {
         }
         draft.note(What.OPERATOR_SKIPPED, awaited.step(), operation);
         draft.restartDeadline(draft.now());
-        var mayStillHappen = awaited.leg() == Leg.ACTION && !awaited.isHeld();
+        var mayStillHappen = awaited.leg() == Leg.ACTION && !awaited.isHeld() && !draft.failedToBegin(awaited);
         course.goPast(awaited, mayStillHappen ? StepStatus.SKIPPED : StepStatus.SETTLED);
         return draft.moved();
     }
@@ -106,15 +108,30 @@ final class Intervention<D> {
 
     /// A person wants it to go on: it gets all its patience and its whole deadline again.
     private void goOn(List<Awaiting> meant) {
+        var notBegun = meant.stream().filter(draft::failedToBegin).toList();
         meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
             draft.restartDeadline(draft.now());
-            new Dispatch<>(draft).begin(awaited.leg(), awaited.step());
+            if (!notBegun.contains(awaited)) {
+                beginAgain(awaited);
+            }
         });
+        course.reachAgain(notBegun, attempt -> 1);
+    }
+
+    /// A wait that goes on without a message has had its time: what follows it has called the operator.
+    private void beginAgain(Awaiting awaited) {
+        if (definition.waitOf(awaited.step()).filter(Wait::goesOn).isPresent()) {
+            draft.await(new Awaiting(awaited.leg(), awaited.step(), 1, draft.now()));
+        } else {
+            new Dispatch<>(draft).begin(awaited.leg(), awaited.step());
+        }
     }
 
     /// A wait keeps its end, unless that has passed and called the operator.
     private boolean isWaiting(Awaiting awaited) {
-        return definition.waitOf(awaited.step()).isPresent() && awaited.dueAt() != null;
+        return definition.waitOf(awaited.step()).isPresent()
+                && awaited.dueAt() != null
+                && !draft.failedToBegin(awaited);
     }
 
     private String whyNotSkipped(Awaiting awaited) {

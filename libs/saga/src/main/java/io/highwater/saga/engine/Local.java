@@ -1,10 +1,11 @@
 package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.Exchange.Ask;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A step that is code of the application. Begin with [Step#local].
@@ -23,9 +24,10 @@ public final class Local<D> implements Step<D> {
     private final @Nullable Consumer<Ask<D>> compensation;
     private final Replies<D> exceptions;
     private final boolean skippable;
+    private final @Nullable Duration timeout;
 
     Local(String name, Function<Ask<D>, D> code) {
-        this(name, code, null, Replies.of(null), false);
+        this(name, code, null, Replies.of(null), false, null);
     }
 
     private Local(
@@ -33,27 +35,40 @@ public final class Local<D> implements Step<D> {
             Function<Ask<D>, D> code,
             @Nullable Consumer<Ask<D>> compensation,
             Replies<D> exceptions,
-            boolean skippable) {
+            boolean skippable,
+            @Nullable Duration timeout) {
         this.name = name;
         this.code = code;
         this.compensation = compensation;
         this.exceptions = exceptions;
         this.skippable = skippable;
+        this.timeout = timeout;
     }
 
     /// The same, with code that undoes it if it has run, or was skipped after an attempt. Only before the pivot.
     public Local<D> compensatedBy(Consumer<Ask<D>> undo) {
-        return new Local<>(name, code, undo, exceptions, skippable);
+        return new Local<>(name, code, undo, exceptions, skippable, timeout);
     }
 
     /// The same, but with this exception the saga compensates at once. Only before the pivot.
     public <X extends RuntimeException> Local<D> orRefusal(Class<X> exception, Function<X, Failure> reason) {
-        return new Local<>(name, code, compensation, exceptions.withRefusal(exception, reason), skippable);
+        return new Local<>(name, code, compensation, exceptions.withRefusal(exception, reason), skippable, timeout);
     }
 
     /// The same, but an operator who has done it or its compensation by hand may let the saga go on.
     public Local<D> skippable() {
-        return new Local<>(name, code, compensation, exceptions, true);
+        return new Local<>(name, code, compensation, exceptions, true, timeout);
+    }
+
+    /// The same, but an attempt of the code or its compensation fails after this time: its transaction is rolled back,
+    /// and its thread is interrupted. There is no limit by default.
+    ///
+    /// @throws IllegalArgumentException unless the limit is positive
+    public Local<D> timeout(Duration limit) {
+        if (!limit.isPositive()) {
+            throw new IllegalArgumentException("the timeout of %s must be positive but is %s".formatted(name, limit));
+        }
+        return new Local<>(name, code, compensation, exceptions, skippable, limit);
     }
 
     @Override
@@ -66,15 +81,18 @@ public final class Local<D> implements Step<D> {
         return StepKind.LOCAL;
     }
 
-    /// For the engine's caller to run; it returns the saga's new data.
-    Supplier<D> code(Leg leg, Ask<D> ask) {
+    /// See [#timeout(Duration)]; empty without a limit.
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
+    }
+
+    /// Returns the saga's new data.
+    D run(Leg leg, Ask<D> ask) {
         if (leg == Leg.ACTION) {
-            return () -> Objects.requireNonNull(code.apply(ask), "a local step must return the saga's data");
+            return Objects.requireNonNull(code.apply(ask), "a local step must return the saga's data");
         }
-        return () -> {
-            Objects.requireNonNull(compensation).accept(ask);
-            return ask.data();
-        };
+        Objects.requireNonNull(compensation).accept(ask);
+        return ask.data();
     }
 
     boolean hasCompensation() {

@@ -19,12 +19,12 @@ final class LocalTurn<D> {
     }
 
     Optional<Supplier<D>> dueCode() {
-        return due().map(local -> local.code(draft.first().leg(), draft.ask()));
+        return due().map(local -> () -> local.run(draft.first().leg(), draft.ask()));
     }
 
     void ran(D data) {
         var step = requireDue().name();
-        draft.change(draft.saga().withData(data));
+        draft.change(draft.saga().withData(draft.copyOf(data)));
         draft.note(What.CODE_RAN, step, draft.first().leg().name());
         course.succeeded(draft.first());
     }
@@ -32,24 +32,22 @@ final class LocalTurn<D> {
     void failed(Throwable thrown) {
         var local = requireDue();
         var awaited = draft.first();
-        var refusal = awaited.leg() == Leg.ACTION ? local.exceptions().refusal(thrown) : Optional.<Failure>empty();
-        if (refusal.isPresent()) {
-            course.refused(local.name(), thrown.getClass().getSimpleName(), refusal.get());
+        if (awaited.leg() == Leg.ACTION && local.exceptions().isRefusal(thrown)) {
+            course.refused(local.name(), thrown);
             return;
         }
         draft.note(What.CODE_FAILED, local.name(), draft.attemptOf(awaited) + ": " + thrown);
-        if (!draft.isLastAttempt(awaited)) {
-            new Dispatch<>(draft).repeat(awaited);
-        } else if (draft.canCompensate()) {
-            course.breakOff(local.name(), new Failure(Failure.FAILED, local.name() + " failed at each attempt"));
+        if (draft.isLastAttempt(awaited)) {
+            course.failedAtEachAttempt(awaited);
         } else {
-            course.callOperator(awaited, "the %s failed at each attempt".formatted(awaited.leg()));
+            new Dispatch<>(draft).repeat(awaited);
         }
     }
 
     private Optional<Local<D>> due() {
         return draft.awaited().stream()
                 .filter(awaited -> awaited.isDue(draft.now()) && !draft.isExpiredAt(draft.now()))
+                .filter(awaited -> !draft.failedToBegin(awaited))
                 .findFirst()
                 .flatMap(awaited -> definition.localOf(awaited.step()));
     }

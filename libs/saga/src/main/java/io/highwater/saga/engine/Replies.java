@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -63,17 +62,21 @@ record Replies<D>(
     }
 
     boolean takes(Object reply) {
-        return (success != null && success.isInstance(reply))
-                || refusals.keySet().stream().anyMatch(type -> type.isInstance(reply));
+        return (success != null && success.isInstance(reply)) || isRefusal(reply);
+    }
+
+    boolean isRefusal(Object reply) {
+        return refusals.keySet().stream().anyMatch(type -> type.isInstance(reply));
     }
 
     /// Never [Failure#NONE], which would let a compensated saga end as completed.
-    Optional<Failure> refusal(Object reply) {
+    Failure reasonOf(Object reply) {
         return refusals.entrySet().stream()
                 .filter(refusal -> refusal.getKey().isInstance(reply))
                 .findFirst()
                 .map(refusal -> refusal.getValue().apply(reply))
-                .map(failure -> failure.isNone() ? new Failure(Failure.REFUSED, "") : failure);
+                .filter(failure -> !failure.isNone())
+                .orElse(new Failure(Failure.REFUSED, ""));
     }
 
     boolean successChangesData() {

@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /// One version of what a saga does: compensatable steps, then at most one pivot, then retriable steps. [Local]
 /// steps and [waits][Wait] may stand anywhere.
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: immutable.
 ///
-/// @param <D> what a saga knows: immutable, and replaced by replies and local steps. The commands are built from it
+/// @param <D> what a saga knows: stored as JSON, and replaced by replies and local steps. Each function gets a copy
 public final class SagaDefinition<D> {
     /// Name of the rejection in timelines and in states.
     public static final String REJECTION = "rejection";
@@ -57,6 +59,7 @@ public final class SagaDefinition<D> {
     private final @Nullable Exchange<D> rejection;
     private final Timing timing;
     private final List<Route> routes;
+    private final List<Consumer<ObjectNode>> dataMigrations;
     private final String outline;
 
     private SagaDefinition(Builder<D> builder) {
@@ -69,6 +72,7 @@ public final class SagaDefinition<D> {
         stages.forEach(stage -> stage.steps().forEach(step -> stagesByStep.put(step.name(), stage)));
         rejection = builder.rejection;
         timing = builder.timing;
+        dataMigrations = List.copyOf(builder.dataMigrations);
         outline = stages.stream().map(Stage::outline).collect(Collectors.joining(", "));
         for (var step : steps) {
             if (step.unconditional() instanceof Wait<D> wait) {
@@ -108,6 +112,11 @@ public final class SagaDefinition<D> {
 
     public Class<D> dataType() {
         return dataType;
+    }
+
+    /// See [Builder#migrateData].
+    public List<Consumer<ObjectNode>> dataMigrations() {
+        return dataMigrations;
     }
 
     /// In the order in which they are taken.
@@ -291,6 +300,7 @@ public final class SagaDefinition<D> {
         private final List<Stage<D>> stages = new ArrayList<>();
         private final List<Route> requests = new ArrayList<>();
         private final List<Route> replies = new ArrayList<>();
+        private final List<Consumer<ObjectNode>> dataMigrations = new ArrayList<>();
         private @Nullable Exchange<D> rejection;
         private Timing timing = Timing.DEFAULT;
 
@@ -330,6 +340,15 @@ public final class SagaDefinition<D> {
         /// [Timing#DEFAULT] unless given.
         public Builder<D> timing(Timing given) {
             timing = given;
+            return this;
+        }
+
+        /// Changes the stored JSON to fit the current class of the data. Migrations run in this order whenever data is
+        /// loaded, on any thread. So each must leave data that has the current shape as it is. A saga for
+        /// which one
+        /// throws is stranded.
+        public Builder<D> migrateData(Consumer<ObjectNode> migration) {
+            dataMigrations.add(migration);
             return this;
         }
 

@@ -13,28 +13,36 @@ import java.util.function.Supplier;
 /// Thread-safety: stateless.
 public final class SagaMachine<D> {
     private final SagaDefinition<D> definition;
+    private final Copier<D> copier;
 
+    /// For data and replies that no function changes.
     public SagaMachine(SagaDefinition<D> definition) {
+        this(definition, new Copier<>() {});
+    }
+
+    public SagaMachine(SagaDefinition<D> definition, Copier<D> copier) {
         this.definition = definition;
+        this.copier = copier;
     }
 
     public SagaDefinition<D> definition() {
         return definition;
     }
 
-    /// Begins a saga: the commands of its first stage go out.
+    /// Begins a saga: the commands of its first stage go out. Throws what a function of that stage throws.
     public Moved start(Saga<D> saga, Instant now) {
-        var draft = new Draft<>(definition, saga, initial(now), now);
+        var draft = new Draft<>(definition, copier, saga, initial(now), now);
         new Turn<>(draft).begin();
         return draft.moved();
     }
 
-    /// Takes one event. Events that do not fit the state are noted and change nothing else.
+    /// Takes one event. Events that do not fit the state are noted and change nothing else. If the function that takes
+    /// a reply into the data throws, so does this, and the reply does not count.
     public Moved on(Saga<D> saga, SagaState state, SagaEvent event, Instant now) {
         if (state.status().isFinal()) {
             return EndedSaga.on(state, event, now);
         }
-        var draft = new Draft<>(definition, saga, state, now);
+        var draft = new Draft<>(definition, copier, saga, state, now);
         var turn = new Turn<>(draft);
         switch (event) {
             case SagaEvent.Replied reply -> turn.replied(reply);
@@ -48,7 +56,7 @@ public final class SagaMachine<D> {
     /// As a [SagaEvent.DeadlinePassed], for a caller that has read the messages only up to some time. Later deadlines
     /// do not count yet.
     public Moved passDeadlines(Saga<D> saga, SagaState state, Instant upTo, Instant now) {
-        var draft = new Draft<>(definition, saga, state, now);
+        var draft = new Draft<>(definition, copier, saga, state, now);
         new Turn<>(draft).deadlinesPassed(upTo);
         return draft.moved();
     }
@@ -56,14 +64,14 @@ public final class SagaMachine<D> {
     /// The code of the [Local] step that is due, if one is. The caller runs it in place of a
     /// [SagaEvent.DeadlinePassed], and reports by [#ran] or [#failed] with the same arguments.
     public Optional<Supplier<D>> dueCode(Saga<D> saga, SagaState state, Instant now) {
-        return new LocalTurn<>(new Draft<>(definition, saga, state, now)).dueCode();
+        return new LocalTurn<>(new Draft<>(definition, copier, saga, state, now)).dueCode();
     }
 
     /// The due code has returned this data.
     ///
     /// @throws IllegalStateException when none is due
     public Moved ran(Saga<D> saga, SagaState state, D data, Instant now) {
-        var draft = new Draft<>(definition, saga, state, now);
+        var draft = new Draft<>(definition, copier, saga, state, now);
         new LocalTurn<>(draft).ran(data);
         return draft.moved();
     }
@@ -72,7 +80,7 @@ public final class SagaMachine<D> {
     ///
     /// @throws IllegalStateException when none is due
     public Moved failed(Saga<D> saga, SagaState state, Throwable thrown, Instant now) {
-        var draft = new Draft<>(definition, saga, state, now);
+        var draft = new Draft<>(definition, copier, saga, state, now);
         new LocalTurn<>(draft).failed(thrown);
         return draft.moved();
     }
@@ -81,7 +89,18 @@ public final class SagaMachine<D> {
     public Decision operate(Saga<D> saga, SagaState state, Operation operation, Instant now) {
         return state.status().isFinal()
                 ? EndedSaga.REFUSAL
-                : new Intervention<>(new Draft<>(definition, saga, state, now)).operated(operation);
+                : new Intervention<>(new Draft<>(definition, copier, saga, state, now)).operated(operation);
+    }
+
+    /// Stops the timers that are due and calls an operator, for a saga whose turn keeps failing. Runs no function of
+    /// the definition.
+    public Moved callOperator(Saga<D> saga, SagaState state, String why, Instant now) {
+        var draft = new Draft<>(definition, copier, saga, state, now);
+        var course = new Course<>(draft);
+        draft.awaited().stream()
+                .filter(awaited -> awaited.isDue(now))
+                .forEach(awaited -> course.callOperator(awaited, why));
+        return draft.moved();
     }
 
     private SagaState initial(Instant now) {

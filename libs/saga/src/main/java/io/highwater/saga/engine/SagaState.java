@@ -39,7 +39,8 @@ public record SagaState(
         awaiting = List.copyOf(awaiting);
     }
 
-    /// A command that has no reply yet, code that is to run, or a wait.
+    /// A command that has no reply yet, code that is to run, or a wait. An action that has an attempt while its step is
+    /// `PENDING` could not begin, because a function of the definition threw.
     ///
     /// @param step    the step's name, or [SagaDefinition#REJECTION]
     /// @param attempt how often it was sent in this round; 0 while it is held back

@@ -37,8 +37,6 @@ final class Turn<D> {
                 .findFirst();
         if (definition.isSignal(reply.message())) {
             new WaitTurn<>(draft).signalled(reply);
-        } else if (draft.first().isHeld()) {
-            draft.ignore(reply, "the command is still held");
         } else if (named.isPresent()) {
             take(reply, named.get());
         } else if (definition.hasCommand(draft.saga().id(), reply.causedBy())) {
@@ -66,7 +64,9 @@ final class Turn<D> {
     }
 
     private void take(SagaEvent.Replied reply, Awaiting awaited) {
-        if (takes(awaited.leg(), awaited.step(), reply)) {
+        if (awaited.isHeld() || draft.failedToBegin(awaited)) {
+            draft.ignore(reply, "the command is still held");
+        } else if (takes(awaited.leg(), awaited.step(), reply)) {
             course.answered(awaited, reply.message());
         } else {
             draft.ignore(reply, "no answer to %s of %s".formatted(awaited.leg(), awaited.step()));
@@ -85,12 +85,26 @@ final class Turn<D> {
             return;
         }
         var step = due.getFirst().step();
-        if (definition.waitOf(step).isPresent()) {
+        var notBegun = due.stream().filter(draft::failedToBegin).toList();
+        if (!notBegun.isEmpty()) { // The others stay due.
+            beginAgain(notBegun);
+        } else if (definition.waitOf(step).isPresent()) {
             new WaitTurn<>(draft).timeIsOver(due);
         } else if (draft.isExpiredAt(definition.sendsCommand(step) ? upTo : draft.now())) {
             course.expireIn(step);
         } else if (definition.sendsCommand(step)) {
             repliesAreOverdue(due);
+        }
+    }
+
+    private void beginAgain(List<Awaiting> failed) {
+        var hopeless = failed.stream().filter(draft::isLastAttempt).findFirst();
+        if (hopeless.isPresent()) {
+            course.failedAtEachAttempt(hopeless.get());
+        } else if (draft.isExpiredAt(draft.now())) {
+            course.expireIn(failed.getFirst().step());
+        } else {
+            course.reachAgain(failed, attempt -> attempt + 1);
         }
     }
 

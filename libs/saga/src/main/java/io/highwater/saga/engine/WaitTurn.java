@@ -25,6 +25,7 @@ final class WaitTurn<D> {
                 .toList();
         fitting.stream()
                 .flatMap(wait -> draft.awaited(wait).stream())
+                .filter(awaited -> !draft.failedToBegin(awaited))
                 .findFirst()
                 .ifPresentOrElse(awaited -> course.answered(awaited, signal.message()), () -> keep(signal, fitting));
     }

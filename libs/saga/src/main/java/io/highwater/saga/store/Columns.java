@@ -26,18 +26,21 @@ final class Columns {
 
     static StoredSaga saga(ResultSet row, boolean hasParked) throws SQLException {
         var state = StateJson.read(row.getString("state"));
+        var data = row.getString("data");
+        var exact = state.exactData();
         return new StoredSaga(
                 row.getObject("saga_id", UUID.class),
                 row.getString("type"),
                 row.getInt("version"),
                 row.getString("outline"),
                 row.getString("business_key"),
-                row.getString("data"),
+                data,
                 state.toState(),
                 row.getString("traceparent"),
                 instant(row, "updated_at"),
                 Objects.requireNonNullElse(state.replies(), Map.of()),
-                hasParked);
+                hasParked,
+                exact != null && exact.matches(data) ? exact : null);
     }
 
     static Instant instant(ResultSet row, String column) throws SQLException {

@@ -88,7 +88,7 @@ public final class SagaStore {
                 .addValue("version", saga.version())
                 .addValue("outline", saga.outline())
                 .addValue("key", saga.businessKey())
-                .addValue("data", saga.data())
+                .addValue("data", Columns.json(saga.data()))
                 .addValue("traceparent", saga.traceparent());
         return jdbc.sql(tables.in("""
             WITH s AS (
@@ -257,7 +257,7 @@ public final class SagaStore {
         var awaited = state.awaitingByUrgency();
         return new MapSqlParameterSource()
                 .addValue("id", saga.id())
-                .addValue("state", StateJson.write(state, saga.replies()))
+                .addValue("state", StateJson.write(saga))
                 .addValue("status", state.status().name())
                 .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
                 .addValue("reason", Columns.text(state.failure().reason()))

@@ -171,6 +171,22 @@ public final class SagaViews {
                 .list();
     }
 
+    /// The sagas that have not ended, by type, version and the name of a field that has a value in their data. Only
+    /// the 1,000 largest groups, because the keys of maps count as names.
+    public List<Cohort> cohortsByField() {
+        return select("""
+            SELECT saga_instance.*, count FROM saga_instance JOIN (
+                SELECT DISTINCT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance, LATERAL (
+                    SELECT DISTINCT key FROM jsonb_path_query(data, 'strict $.**') AS part,
+                        jsonb_each(CASE jsonb_typeof(part) WHEN 'object' THEN part END)
+                    WHERE value <> 'null') AS field
+                WHERE %s GROUP BY type, version, key ORDER BY count DESC LIMIT 1000
+            ) AS cohort USING (saga_id) ORDER BY count, saga_id\
+            """.formatted(NOT_ENDED))
+                .query((row, number) -> new Cohort(row.getLong("count"), Columns.saga(row, number)))
+                .list();
+    }
+
     private JdbcClient.StatementSpec select(String sql) {
         BatchWriter.flushAll();
         return jdbc.sql(tables.in(sql));

@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param hold      `NONE`, `SUSPENDED` or `NEEDS_OPERATOR`
 /// @param wakeAt    the earliest time at which a command is due
 /// @param replies   absent when there are none
+/// @param exactData absent when the column `data` says it all
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StateJson(
         List<StepState> steps,
@@ -30,7 +31,8 @@ record StateJson(
         Instant startedAt,
         Instant expiresAt,
         @Nullable Instant wakeAt,
-        @Nullable Map<String, StoredSaga.Reply> replies) {
+        @Nullable Map<String, StoredSaga.Reply> replies,
+        @Nullable ExactData exactData) {
     /// Not the application's, whose settings may change.
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -43,7 +45,8 @@ record StateJson(
         }
     }
 
-    static String write(SagaState state, Map<String, StoredSaga.Reply> replies) {
+    static String write(StoredSaga saga) {
+        var state = saga.state();
         var awaited = state.awaitingByUrgency().stream()
                 .map(it -> new Awaited(it.leg(), it.step(), it.attempt(), it.dueAt()))
                 .toList();
@@ -62,7 +65,8 @@ record StateJson(
                 state.startedAt(),
                 state.expiresAt(),
                 state.wakeUp().orElse(null),
-                replies.isEmpty() ? null : replies));
+                saga.replies().isEmpty() ? null : saga.replies(),
+                saga.exactData()));
     }
 
     static StateJson read(String column) {

@@ -4,6 +4,7 @@ import io.highwater.saga.engine.SagaState;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// A saga as it is stored.
 ///
@@ -13,6 +14,7 @@ import java.util.UUID;
 /// @param traceparent trace in which it started; empty when it was not traced
 /// @param replies     see [io.highwater.saga.engine.Saga#replies]
 /// @param hasParked   whether parked inputs may wait for it, as of its lock; false when it was only read
+/// @param exactData   null when `data` says it all
 public record StoredSaga(
         UUID id,
         String type,
@@ -24,9 +26,26 @@ public record StoredSaga(
         String traceparent,
         Instant updatedAt,
         Map<String, Reply> replies,
-        boolean hasParked) {
+        boolean hasParked,
+        @Nullable ExactData exactData) {
     public StoredSaga {
         replies = Map.copyOf(replies);
+    }
+
+    /// Without exact data.
+    public StoredSaga(
+            UUID id,
+            String type,
+            int version,
+            String outline,
+            String businessKey,
+            String data,
+            SagaState state,
+            String traceparent,
+            Instant updatedAt,
+            Map<String, Reply> replies,
+            boolean hasParked) {
+        this(id, type, version, outline, businessKey, data, state, traceparent, updatedAt, replies, hasParked, null);
     }
 
     /// At its start.
@@ -46,13 +65,33 @@ public record StoredSaga(
     /// @param type its name on the wire
     public record Reply(String type, String json) {}
 
+    /// What its data is read from.
+    public ExactData fullData() {
+        return exactData == null ? new ExactData(data) : exactData;
+    }
+
     public StoredSaga with(SagaState next, Instant now) {
         return new StoredSaga(
-                id, type, version, outline, businessKey, data, next, traceparent, now, replies, hasParked);
+                id, type, version, outline, businessKey, data, next, traceparent, now, replies, hasParked, exactData);
     }
 
     public StoredSaga with(String newData, Map<String, Reply> newReplies) {
+        return with(newData, newData.equals(data) ? exactData : null, newReplies);
+    }
+
+    public StoredSaga with(String newData, @Nullable ExactData exact, Map<String, Reply> newReplies) {
         return new StoredSaga(
-                id, type, version, outline, businessKey, newData, state, traceparent, updatedAt, newReplies, hasParked);
+                id,
+                type,
+                version,
+                outline,
+                businessKey,
+                newData,
+                state,
+                traceparent,
+                updatedAt,
+                newReplies,
+                hasParked,
+                exact);
     }
 }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.util.ReflectionUtils;
 
 /// One saga from its start to its end, under some faults. Time passes only when no message is under way.
 final class Run<D> {
@@ -36,6 +37,7 @@ final class Run<D> {
 
     private final SagaDefinition<D> definition;
     private final SagaMachine<D> machine;
+    private final Storage<D> storage;
     private final Participants participants;
     private final List<Fault> faults;
 
@@ -49,9 +51,10 @@ final class Run<D> {
     private Saga<D> saga;
     private SagaState state;
 
-    Run(SagaDefinition<D> definition, Saga<D> saga, Participants participants, List<Fault> faults) {
+    Run(SagaDefinition<D> definition, Storage<D> storage, Saga<D> saga, Participants participants, List<Fault> faults) {
         this.definition = definition;
-        this.machine = new SagaMachine<>(definition);
+        this.machine = new SagaMachine<>(definition, storage);
+        this.storage = storage;
         this.saga = saga;
         this.participants = participants;
         this.faults = faults;
@@ -213,6 +216,9 @@ final class Run<D> {
     }
 
     private void apply(Moved moved) {
+        if (!moved.thrown().isEmpty()) {
+            ReflectionUtils.rethrowRuntimeException(moved.thrown().getFirst());
+        }
         saga = moved.sagaAfter(saga);
         state = moved.state();
         timeline.addAll(moved.timeline());
@@ -232,7 +238,7 @@ final class Run<D> {
         requireMessageType(command.message());
         var task = new Task(command.leg(), command.step());
         var before = sent.putIfAbsent(task, command);
-        if (before != null && !before.equals(command)) {
+        if (before != null && !storage.isSame(before.message(), command.message())) {
             throw new IllegalStateException("a command must be equal each time, but %s is sent again as %s"
                     .formatted(before.message(), command.message()));
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Runs a definition on the real engine, with a simulated clock and simulated participants.
 ///
@@ -24,7 +25,8 @@ import java.util.function.Function;
 ///
 /// A run throws an [AssertionError] that names its faults when
 ///
-/// - a command cannot be built, or differs when it is sent again;
+/// - a part of the data is lost: it is stored as JSON and loaded for each function;
+/// - a function of the definition throws, or a command differs when it is sent again;
 /// - a command or a reply has no `@MessageType`;
 /// - a reply would not find its saga by the definition's routes;
 /// - the code of a local step throws anything but a refusal;
@@ -39,17 +41,32 @@ public final class SagaTester<D> {
     public static final UUID SAGA_ID = UUID.fromString("00000000-0000-7000-8000-000000000001");
 
     private final SagaDefinition<D> definition;
-    private final Saga<D> saga;
+    private final String businessKey;
+    private final Function<Storage<D>, D> data;
     private final Participants participants = new Participants();
+    private Storage<D> storage;
 
-    private SagaTester(SagaDefinition<D> definition, Saga<D> saga) {
+    private SagaTester(SagaDefinition<D> definition, String businessKey, Function<Storage<D>, D> data) {
         this.definition = definition;
-        this.saga = saga;
+        this.businessKey = businessKey;
+        this.data = data;
+        this.storage = new Storage<>(definition, null);
     }
 
     /// For a saga that starts with this key and data.
     public static <D> SagaTester<D> of(SagaDefinition<D> definition, String businessKey, D data) {
-        return new SagaTester<>(definition, new Saga<>(SAGA_ID, businessKey, data));
+        return new SagaTester<>(definition, businessKey, storage -> data);
+    }
+
+    /// For data that an earlier release has stored as this JSON. It is migrated and checked as a running saga's is.
+    public static <D> SagaTester<D> ofStored(SagaDefinition<D> definition, String businessKey, String json) {
+        return new SagaTester<>(definition, businessKey, storage -> storage.load(json));
+    }
+
+    /// The application's mapper. Without it, data that Jackson's defaults cannot read at all only gets a warning.
+    public SagaTester<D> jsonMapper(JsonMapper mapper) {
+        storage = new Storage<>(definition, mapper);
+        return this;
     }
 
     /// One possible reply to commands of this type. Give each command its success and each of its refusals; the
@@ -106,7 +123,9 @@ public final class SagaTester<D> {
 
     private Run<D> play(List<Fault> faults) {
         try {
-            return new Run<>(definition, saga, participants, faults).toTheEnd();
+            var saga = new Saga<>(SAGA_ID, businessKey, data.apply(storage));
+            storage.copyData(saga.data()); // A start checks it, even if no function reads it.
+            return new Run<>(definition, storage, saga, participants, faults).toTheEnd();
         } catch (RuntimeException e) {
             throw new AssertionError("%s fails under %s: %s".formatted(definition, faults, e.getMessage()), e);
         }

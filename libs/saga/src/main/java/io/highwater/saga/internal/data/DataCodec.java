@@ -1,0 +1,205 @@
+package io.highwater.saga.internal.data;
+
+import io.highwater.outbox.internal.json.Difference;
+import io.highwater.outbox.internal.json.ExactReader;
+import io.highwater.outbox.internal.json.JsonValues;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.store.ExactData;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Writes and reads the data of one definition, or a message that is stored with a saga. All failures are
+/// [IllegalArgumentException]s that name the field.
+///
+/// Thread-safety: any thread.
+public final class DataCodec<D> {
+    /// An exponent or a NUL. A match inside a string only costs space.
+    private static final Pattern CHANGED_BY_JSONB = Pattern.compile("\\dE[-+]?\\d|\\\\u0000");
+
+    private final SagaJson json;
+    private final Class<D> type;
+    private final List<Consumer<ObjectNode>> migrations;
+
+    public DataCodec(SagaJson json, SagaDefinition<D> definition) {
+        this(json, definition.dataType(), definition.dataMigrations());
+    }
+
+    public DataCodec(SagaJson json, Class<D> type) {
+        this(json, type, List.of());
+    }
+
+    private DataCodec(SagaJson json, Class<D> type, List<Consumer<ObjectNode>> migrations) {
+        this.json = json;
+        this.type = type;
+        this.migrations = migrations;
+    }
+
+    /// @param copy        read from `stored`
+    /// @param differences of the copy
+    public record Encoded<D>(ExactData stored, D copy, List<Difference> differences) {}
+
+    public Class<D> type() {
+        return type;
+    }
+
+    /// Refuses data that would be lost, and warns of data that comes back in another form.
+    public Encoded<D> write(Object data) {
+        var encoded = encode(data);
+        var advice = "Use a record, a getter or @JsonTypeInfo, or mark the field @JsonIgnore"
+                + (migrations.isEmpty() ? "" : "; and let migrateData leave current data as it is");
+        encoded.differences().stream()
+                .findFirst()
+                .ifPresent(first -> json.report(
+                        "a saga cannot store its data as it is: %s. %s".formatted(first, advice), first.isLoss()));
+        return encoded;
+    }
+
+    /// The same, with the fields of the saga's previous data that the class does not have.
+    public ExactData update(ExactData previous, Object data) {
+        var next = write(data).stored();
+        var unknown = new HashSet<String>();
+        var change = changeOf(previous, decode(previous, unknown), unknown);
+        return change.removed().isEmpty()
+                ? next
+                : new ExactData(
+                        change.withRemoved(JsonValues.parse(next.json())).toString(), next.types());
+    }
+
+    /// As plain JSON, like any message. A difference only gets a warning, since most messages are never read back.
+    public String writeMessage(Object message) {
+        var text = encode(message).stored().json();
+        compare(message, new ExactData(text)).differences().stream()
+                .findFirst()
+                .ifPresent(first -> json.report("a saga cannot store a message as it is: " + first, false));
+        return text;
+    }
+
+    /// Refuses only what Jackson cannot write and read.
+    public Encoded<D> encode(Object data) {
+        try {
+            return firstThatWorks(() -> encode(data, json.write(data)), () -> encode(data, json.writeDeclared(data)));
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "Jackson cannot write and read %s: %s".formatted(type.getSimpleName(), describe(e)), e);
+        }
+    }
+
+    /// Migrates and reads what any release may have stored. A field that is gone while another is new counts as
+    /// renamed, and is refused, as is a fraction that would be cut off. Other values
+    /// that the class does not take get a warning.
+    public D read(ExactData stored) {
+        var unknown = new HashSet<String>();
+        var data = decode(stored, unknown);
+        var change = changeOf(stored, data, unknown);
+        var removed = change.removed();
+        if (!removed.isEmpty()) {
+            var added = change.added(JsonValues.parse(json.writeSettable(data)));
+            json.report(
+                    "%s has no field for a saga's stored %s%s. Name the old field in @JsonAlias or @JsonIgnoreProperties, or use migrateData"
+                            .formatted(
+                                    type.getSimpleName(),
+                                    removed,
+                                    added.isEmpty() ? "" : ", and no value for its new " + added),
+                    !added.isEmpty());
+        }
+        var altered = change.altered();
+        if (!altered.isEmpty()) {
+            json.report(
+                    "%s reads a saga's stored %s as another value".formatted(type.getSimpleName(), altered),
+                    change.cutsFractions());
+        }
+        return data;
+    }
+
+    /// Once more, without the checks.
+    public D readAgain(ExactData stored) {
+        return decode(stored, new HashSet<>());
+    }
+
+    /// Whether a `jsonb` column alone brings this data back.
+    public boolean fitsJsonb(ExactData stored) {
+        if (!stored.types().isEmpty() || CHANGED_BY_JSONB.matcher(stored.json()).find()) {
+            return false;
+        }
+        var tree = JsonValues.parse(stored.json());
+        reverseKeys(tree);
+        return json.write(readAgain(new ExactData(tree.toString()))).equals(stored.json());
+    }
+
+    private Encoded<D> encode(Object data, String text) {
+        var untyped = compare(data, new ExactData(text));
+        var types = TypeHints.of(untyped.differences());
+        return types.isEmpty()
+                ? untyped
+                : firstThatWorks(() -> compare(data, new ExactData(text, types)), () -> untyped);
+    }
+
+    private Encoded<D> compare(Object data, ExactData stored) {
+        var copy = readAgain(stored);
+        return new Encoded<>(stored, copy, json.differences(data, copy));
+    }
+
+    /// A setter may refuse a null that its class leaves out, and a deserializer a value that is already decoded.
+    private Encoded<D> firstThatWorks(Supplier<Encoded<D>> exact, Supplier<Encoded<D>> plain) {
+        try {
+            return exact.get();
+        } catch (IllegalArgumentException e) {
+            return plain.get();
+        }
+    }
+
+    private D decode(ExactData stored, Set<String> unknown) {
+        try {
+            var tree = JsonValues.parse(stored.json());
+            stored.types().forEach((pointer, name) -> {
+                if (!TypeHints.apply(
+                        tree, JsonPointer.compile(pointer), name, (part, as) -> json.read(part, as, unknown))) {
+                    json.report(
+                            "a saga's stored %s is read as plain JSON, because that class is gone".formatted(name),
+                            false);
+                }
+            });
+            return json.read(migrated(tree), type, unknown);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(describe(e), e);
+        }
+    }
+
+    private SchemaChange changeOf(ExactData stored, D data, Set<String> unknown) {
+        try {
+            return new SchemaChange(
+                    migrated(JsonValues.parse(stored.json())), JsonValues.parse(json.write(data)), unknown);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(describe(e), e);
+        }
+    }
+
+    private JsonNode migrated(JsonNode tree) {
+        if (tree instanceof ObjectNode object) {
+            migrations.forEach(migration -> migration.accept(object));
+        }
+        return tree;
+    }
+
+    private static void reverseKeys(JsonNode tree) {
+        tree.forEach(DataCodec::reverseKeys);
+        if (tree instanceof ObjectNode object) {
+            List.copyOf(object.propertyNames()).reversed().forEach(name -> object.set(name, object.remove(name)));
+        }
+    }
+
+    private static String describe(RuntimeException e) {
+        return e instanceof JacksonException jackson
+                ? ExactReader.describe(jackson)
+                : Objects.requireNonNullElse(e.getMessage(), e.toString());
+    }
+}

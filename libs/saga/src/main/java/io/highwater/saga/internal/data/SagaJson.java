@@ -1,0 +1,150 @@
+package io.highwater.saga.internal.data;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.internal.json.Difference;
+import io.highwater.outbox.internal.json.ExactReader;
+import io.highwater.outbox.internal.json.RoundTrip;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.BeanDeserializerBuilder;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/// The application's mapper, without the settings that drop or round values. Its modules and names stay.
+///
+/// Thread-safety: any thread.
+public final class SagaJson {
+    private static final Logger LOG = LoggerFactory.getLogger(SagaJson.class);
+
+    /// The keys of maps are part of a warning, so there may be any number of them.
+    private static final int MAX_WARNINGS = 1_000;
+
+    private final JsonMapper declaredFields;
+    private final JsonMapper allFields;
+    private final JsonMapper settableFields;
+    private final ExactReader reader;
+    private final RoundTrip roundTrip;
+    private final boolean strict;
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+    /// @param strict whether data is refused in place of a warning
+    public SagaJson(JsonMapper application, boolean strict) {
+        this.strict = strict;
+        declaredFields = application
+                .rebuild()
+                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(
+                        DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE,
+                        DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+                        DateTimeFeature.TRUNCATE_TO_MSECS_ON_READ,
+                        DateTimeFeature.TRUNCATE_TO_MSECS_ON_WRITE)
+                .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                // An added primitive is absent, and unknown fields are left to the SchemaChange.
+                .disable(
+                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .addModule(new SimpleModule("unknown-fields").setDeserializerModifier(new ReportUnknown()))
+                .build();
+        var builder = declaredFields.rebuild();
+        allFields = builder.annotationIntrospector(
+                        AnnotationIntrospector.pair(new IncludeAll(), builder.annotationIntrospector()))
+                .build();
+        settableFields = allFields
+                .rebuild()
+                .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS, MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+                .build();
+        reader = new ExactReader(declaredFields);
+        roundTrip = new RoundTrip(allFields);
+    }
+
+    /// Also nulls and empty values.
+    String write(Object value) {
+        return allFields.writeValueAsString(value);
+    }
+
+    /// Without what `@JsonInclude` or the application's mapper leaves out.
+    String writeDeclared(Object value) {
+        return declaredFields.writeValueAsString(value);
+    }
+
+    /// Without what getters only compute.
+    String writeSettable(Object value) {
+        return settableFields.writeValueAsString(value);
+    }
+
+    /// @param unknown gets the names of the fields, at any depth, that were not read
+    <T> T read(JsonNode tree, Class<T> type, Set<String> unknown) {
+        var collector = new DeserializationProblemHandler() {
+            @Override
+            public boolean handleUnknownProperty(
+                    DeserializationContext context,
+                    JsonParser parser,
+                    ValueDeserializer<?> deserializer,
+                    Object bean,
+                    String name) {
+                unknown.add(name);
+                return false;
+            }
+        };
+        return Objects.requireNonNull(
+                reader.read(type, json -> json.withHandler(collector).readValue(tree)), "the JSON is null");
+    }
+
+    public List<Difference> differences(Object given, Object copy) {
+        return roundTrip.differences(given, copy);
+    }
+
+    /// Warns once of what may do no harm.
+    ///
+    /// @throws IllegalArgumentException for a loss, or if this is strict
+    void report(String problem, boolean isLoss) {
+        if (isLoss || strict) {
+            throw new IllegalArgumentException(problem);
+        }
+        if (warnings.size() >= MAX_WARNINGS) {
+            warnings.clear();
+        }
+        if (warnings.add(problem)) {
+            LOG.warn("{}", LogText.of(problem));
+        }
+    }
+
+    private static final class IncludeAll extends NopAnnotationIntrospector {
+        @Override
+        public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated element) {
+            return JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS);
+        }
+    }
+
+    /// `@JsonIgnoreProperties(ignoreUnknown = true)` would hide a renamed field.
+    private static final class ReportUnknown extends ValueDeserializerModifier {
+        @Override
+        public BeanDeserializerBuilder updateBuilder(
+                DeserializationConfig config, BeanDescription.Supplier bean, BeanDeserializerBuilder builder) {
+            builder.setIgnoreUnknownProperties(false);
+            return builder;
+        }
+    }
+}

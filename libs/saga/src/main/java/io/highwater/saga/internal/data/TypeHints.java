@@ -1,0 +1,70 @@
+package io.highwater.saga.internal.data;
+
+import io.highwater.outbox.internal.json.Difference;
+import java.net.URI;
+import java.util.Currency;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.NumberUtils;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.POJONode;
+
+/// Keeps the class of a value whose field declares none. Jackson reads such a value as a string, a number or a map.
+final class TypeHints {
+    private static final Set<Class<?>> SCALARS =
+            Set.of(Character.class, UUID.class, Currency.class, Locale.class, URI.class, Date.class, byte[].class);
+
+    private TypeHints() {}
+
+    /// See [ExactData#types].
+    static Map<String, String> of(List<Difference> differences) {
+        var types = new HashMap<String, String>();
+        for (var difference : differences) {
+            var given = difference.given();
+            var copy = difference.copy();
+            if (given != null && (copy instanceof String || copy instanceof Number || copy instanceof Map<?, ?>)) {
+                var type = given instanceof Enum<?> constant ? constant.getDeclaringClass() : given.getClass();
+                if (isValue(type) && !type.isInstance(copy)) {
+                    types.put(difference.at().toString(), type.getName());
+                }
+            }
+        }
+        return types;
+    }
+
+    /// Replaces a part of the tree by its value, which Jackson then takes as it is.
+    ///
+    /// @return false when there is no such class, and the part stays JSON
+    static boolean apply(JsonNode tree, JsonPointer at, String className, BiFunction<JsonNode, Class<?>, Object> read) {
+        if (!ClassUtils.isPresent(className, null) || !isValue(ClassUtils.resolveClassName(className, null))) {
+            return false;
+        }
+        var value = read.apply(tree.requiredAt(at), ClassUtils.resolveClassName(className, null));
+        JsonNode node = value instanceof Number ? JsonMapper.shared().valueToTree(value) : new POJONode(value);
+        if (tree.at(at.head()) instanceof ArrayNode array) {
+            array.set(at.last().getMatchingIndex(), node);
+        } else {
+            tree.withObject(at.head()).set(at.last().getMatchingProperty(), node);
+        }
+        return true;
+    }
+
+    /// A name in the database must not make Jackson create just any class.
+    private static boolean isValue(Class<?> type) {
+        return type.isEnum()
+                || type.isRecord()
+                || type.getPackageName().equals("java.time")
+                || NumberUtils.STANDARD_NUMBER_TYPES.contains(type)
+                || SCALARS.contains(type);
+    }
+}

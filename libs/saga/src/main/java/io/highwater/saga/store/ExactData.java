@@ -1,0 +1,31 @@
+package io.highwater.saga.store;
+
+import io.highwater.outbox.internal.json.JsonValues;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// A saga's data with all that the column `data` drops. As `jsonb`, that sorts the keys of maps, expands exponents,
+/// and cannot hold a NUL.
+///
+/// @param json  as it was written
+/// @param types by JSON pointer, the classes of values in fields that declare none: a `Long` in a `Map<String, Object>`
+public record ExactData(String json, Map<String, String> types) {
+    public ExactData {
+        types = Map.copyOf(types);
+    }
+
+    public ExactData(String json) {
+        this(json, Map.of());
+    }
+
+    /// False when the column was changed by hand. Then the column counts.
+    boolean matches(String column) {
+        return JsonValues.parse(Columns.json(json)).equals(ExactData::compareScalars, JsonValues.parse(column));
+    }
+
+    private static int compareScalars(JsonNode one, JsonNode other) {
+        return one.isNumber() && other.isNumber()
+                ? one.decimalValue().compareTo(other.decimalValue())
+                : one.toString().compareTo(other.toString());
+    }
+}

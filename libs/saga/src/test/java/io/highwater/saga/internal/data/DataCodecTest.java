@@ -1,0 +1,285 @@
+package io.highwater.saga.internal.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.highwater.saga.store.ExactData;
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+@ExtendWith(OutputCaptureExtension.class)
+class DataCodecTest {
+    private static final ZonedDateTime TOKYO = ZonedDateTime.parse("2030-05-02T07:30:00.123456789+09:00[Asia/Tokyo]");
+    private static final SagaJson STRICT = new SagaJson(JsonMapper.shared(), true);
+    private static final SagaJson LOSSY_SETTINGS = new SagaJson(
+            JsonMapper.builder()
+                    .defaultTimeZone(TimeZone.getTimeZone("America/Lima"))
+                    .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
+                    .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
+                    .changeDefaultPropertyInclusion(it -> it.withValueInclusion(JsonInclude.Include.NON_EMPTY))
+                    .build(),
+            true);
+
+    private final SagaJson json = new SagaJson(JsonMapper.shared(), false);
+
+    record Times(
+            ZonedDateTime zoned, OffsetDateTime offset, Instant instant, Duration duration, Optional<String> note) {}
+
+    record Numbers(List<BigDecimal> decimals, double large, float small, long whole) {}
+
+    record Groups(Set<String> set, Map<Integer, String> map, List<String> empty) {}
+
+    record Untyped(Map<String, Object> values) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    sealed interface Payment {}
+
+    record Card(BigDecimal limit) implements Payment {}
+
+    record Order(Payment payment) {}
+
+    record Unreadable(List<Runnable> tasks) {}
+
+    record Line(String sku) {}
+
+    static class Basket {
+        private final List<Long> cents = new ArrayList<>();
+
+        @JsonIgnore
+        public String scratch = "";
+
+        public byte[] image = {1};
+
+        public List<Long> getCents() {
+            return Collections.unmodifiableList(cents);
+        }
+
+        public List<Long> getDoubled() {
+            return cents.stream().map(it -> 2 * it).toList();
+        }
+
+        Basket with(long price) {
+            cents.add(price);
+            return this;
+        }
+    }
+
+    static class GiftBasket extends Basket {}
+
+    record Cart(Set<Basket> baskets) {
+        Cart {
+            baskets = Set.copyOf(baskets);
+        }
+    }
+
+    static class Counter {
+        private long count;
+        private int cached;
+
+        long count() {
+            return count;
+        }
+
+        int lookups() {
+            return ++cached;
+        }
+    }
+
+    static class Priced {
+        public final long cents;
+        private final Comparable<String> label;
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        Priced(long cents) {
+            this.cents = cents;
+            this.label = cents + " cents";
+        }
+
+        public Comparable<String> getLabel() {
+            return label;
+        }
+    }
+
+    static Stream<Object> data() {
+        var decimals = Stream.of("19.90", "19.9", "1E+3", "7", "12345678901234567890.123456789")
+                .map(BigDecimal::new)
+                .toList();
+        var untyped = Stream.of(
+                5L,
+                5,
+                (short) 5,
+                0.1,
+                0.1f,
+                1e10,
+                'c',
+                TOKYO,
+                new UUID(1, 2),
+                DayOfWeek.MONDAY,
+                new Line("a"),
+                decimals,
+                Map.of("a/b", 5L),
+                Map.of("0", 5L));
+        return Stream.concat(
+                Stream.of(
+                        "text",
+                        new Times(
+                                TOKYO,
+                                TOKYO.toOffsetDateTime(),
+                                TOKYO.toInstant(),
+                                Duration.ofNanos(1),
+                                Optional.empty()),
+                        new Numbers(decimals, 1e300, 0.1f, Long.MAX_VALUE),
+                        new Groups(
+                                new LinkedHashSet<>(List.of("z", "a")),
+                                new TreeMap<>(Map.of(1, "a", 20, "b")).reversed(),
+                                List.of()),
+                        new Order(new Card(new BigDecimal("1.50")))),
+                untyped.map(value -> new Untyped(Map.of("key", value))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("data")
+    void dataComesBackAsItWas(Object data) {
+        for (var mapper : List.of(STRICT, LOSSY_SETTINGS)) {
+            var codec = new DataCodec<>(mapper, data.getClass());
+
+            Object loaded = codec.read(codec.write(data).stored());
+
+            assertThat(loaded).isEqualTo(data).hasToString(data.toString());
+        }
+    }
+
+    @Test
+    void aClassNeedsNeitherSettersNorEquals() {
+        var baskets = LongStream.range(0, 9)
+                .mapToObj(price -> new Basket().with(price))
+                .collect(Collectors.toSet());
+        baskets.forEach(basket -> basket.scratch = "ignored");
+        var codec = new DataCodec<>(STRICT, Cart.class);
+
+        var loaded = codec.read(codec.write(new Cart(baskets)).stored());
+
+        assertThat(loaded.baskets()).flatMap(Basket::getCents).hasSize(9).contains(8L);
+        assertThat(new DataCodec<>(STRICT, Priced.class)
+                        .write(new Priced(3))
+                        .copy()
+                        .getLabel())
+                .hasToString("3 cents");
+    }
+
+    @Test
+    void whatWouldBeLostIsRefusedByName() {
+        var counter = new Counter();
+        counter.count = 3;
+
+        assertThatThrownBy(() -> write(counter)).hasMessageContaining("Counter.count");
+        assertThatThrownBy(() -> write(new Cart(Set.of(new GiftBasket()))))
+                .hasMessageContainingAll("Cart.baskets[0]", "GiftBasket");
+        assertThatThrownBy(() -> write(new Unreadable(List.of(() -> {})))).hasMessageContaining("tasks.0");
+    }
+
+    @Test
+    void whatMayBeACacheGetsOneWarningUnlessThatIsStrict(CapturedOutput log) {
+        var counter = new Counter();
+        counter.lookups();
+
+        write(counter);
+        write(counter);
+
+        assertThat(log).containsOnlyOnce("Counter.cached");
+        assertThatThrownBy(() -> new DataCodec<>(STRICT, Counter.class).write(counter))
+                .hasMessageContaining("Counter.cached");
+    }
+
+    @JsonIgnoreProperties(value = "obsolete", ignoreUnknown = true)
+    record Bill(@JsonAlias("coupon") String code, int nights, List<Line> lines) {}
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'code': 'A'}",
+                "{'coupon': 'A'}",
+                "{'code': 'A', 'obsolete': 1}",
+                "{'code': 'A', 'voucher': null}"
+            })
+    void addedAliasedAndIgnoredFieldsNeedNoMigration(String stored) {
+        assertThat(new DataCodec<>(STRICT, Bill.class).read(stored(stored)).code())
+                .isEqualTo("A");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        {'voucher': 'A', 'nights': 1, 'lines': []}              | voucher
+        {'code': 'A', 'nights': 1, 'lines': [{'article': 'a'}]} | lines.article
+        {'code': 'A', 'nights': 'two', 'lines': []}             | nights
+        {'code': 'A', 'nights': 1.5, 'lines': []}               | nights
+        {'code': 'A', 'nights': 9999999999, 'lines': []}        | nights
+        """)
+    void aStoredValueThatTheClassCannotTakeIsRefused(String stored, String field) {
+        assertThatThrownBy(() -> new DataCodec<>(json, Bill.class).read(stored(stored)))
+                .hasMessageContaining(field);
+    }
+
+    @Test
+    void aFieldThatTheClassLacksGetsAWarningAndStaysStored(CapturedOutput log) {
+        var codec = new DataCodec<>(json, Bill.class);
+        var stored = stored("{'code': 'A', 'nights': 1, 'lines': [{'sku': 'a', 'size': 'XL'}], 'tip': 1.50}");
+
+        var next = codec.update(stored, new Bill("B", 1, codec.read(stored).lines()));
+
+        assertThat(log).contains("[lines.size, tip]");
+        assertThat(next.json()).contains("\"B\"", "XL", "1.50");
+    }
+
+    @Test
+    void onlyDataThatJsonbWouldChangeIsStoredTwice() {
+        var codec = new DataCodec<>(json, Untyped.class);
+
+        assertThat(Stream.of("plain", 1e10, 5L, "\0", Map.of("a", 1, "b", 2)))
+                .map(value -> codec.fitsJsonb(
+                        codec.write(new Untyped(Map.of("key", value))).stored()))
+                .containsExactly(true, false, false, false, false);
+    }
+
+    private void write(Object data) {
+        new DataCodec<>(json, data.getClass()).write(data);
+    }
+
+    private static ExactData stored(String singleQuoted) {
+        return new ExactData(singleQuoted.replace('\'', '"'));
+    }
+}
