@@ -8,6 +8,7 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.Step;
+import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.internal.data.DataCodec;
 import io.highwater.saga.internal.data.JsonCopier;
 import io.highwater.saga.internal.data.SagaJson;
@@ -54,6 +55,10 @@ final class Definitions {
         return byType.values().stream()
                 .flatMap(versions -> versions.values().stream())
                 .toList();
+    }
+
+    boolean hasLocalSteps() {
+        return all().stream().flatMap(it -> it.steps().stream()).anyMatch(step -> step.kind() == StepKind.LOCAL);
     }
 
     /// Whether a wait in any version of the type takes this message.

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,8 @@ public final class DueSagas {
     private final Set<Version> versions;
     private final Redelivery redelivery;
     private final WakeUps wakeUps;
+    private final FailedTurns failures;
+    private final LocalWatchdog locals;
     private final Watermark watermark;
     private final Clock clock;
     private volatile long lastLookNs = System.nanoTime();
@@ -43,21 +48,28 @@ public final class DueSagas {
             Set<Version> versions,
             Redelivery redelivery,
             WakeUps wakeUps,
+            FailedTurns failures,
+            LocalWatchdog locals,
             Watermark watermark,
             Clock clock) {
         this.store = store;
         this.versions = versions;
         this.redelivery = redelivery;
         this.wakeUps = wakeUps;
+        this.failures = failures;
+        this.locals = locals;
         this.watermark = watermark;
         this.clock = clock;
     }
 
     /// As [#scan], but a deadline waits until the messages that came before it were read, for at most
-    /// `highwater.saga.max-deadline-delay`. A saga must not compensate because this application was late.
+    /// `highwater.saga.max-deadline-delay`. A saga must not compensate because this application was
+    /// late. Local code
+    /// is left to its own threads.
     public synchronized void scanOnceHeard() {
         try {
             var now = clock.instant();
+            failures.flush();
             var due = store.dueSince(now);
             if (Collections.disjoint(due.keySet(), versions)) {
                 redelivery.run(now);
@@ -65,7 +77,7 @@ public final class DueSagas {
                 report(due, "", now);
             } else {
                 var heard = watermark.advance(now);
-                scan(heard.time());
+                scan(heard.time(), locals.queue()::add);
                 report(due, heard.obstacle(), now);
             }
         } catch (RuntimeException e) {
@@ -74,9 +86,11 @@ public final class DueSagas {
         }
     }
 
-    /// Wakes up to 1,000 sagas that are due, whatever waits in the topics. Throws when the database is down.
+    /// Wakes up to 1,000 sagas that are due, whatever waits in the topics, and runs their local code.
+    /// Throws when the database is down.
     public void scan() {
-        scan(clock.instant());
+        failures.flush();
+        scan(clock.instant(), locals.steps()::run);
     }
 
     /// How long ago the database said which saga is due, or that none is. Not the end of a scan: after an outage it
@@ -90,15 +104,17 @@ public final class DueSagas {
         return delay;
     }
 
-    /// What held up deadlines and parked inputs at the last scan.
+    /// What held up deadlines and parked inputs at the last scan, then sagas that fail and code that hangs.
     List<String> waitingFor() {
-        return waitingFor;
+        return Stream.of(waitingFor, failures.waitingFor(), locals.waitingFor())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// What was read may have been parked, so that comes first.
-    private void scan(Instant dueBy) {
+    private void scan(Instant dueBy, BiConsumer<UUID, LocalCode> localSteps) {
         int most = redelivery.run(clock.instant()) ? MAX_PER_SCAN : 0;
-        for (int count = 0; count < most && wakeUps.wakeNext(versions, dueBy); count++) {
+        for (int count = 0; count < most && wakeUps.wakeNext(versions, dueBy, localSteps); count++) {
             lastLookNs = System.nanoTime();
         }
         lastLookNs = System.nanoTime();

@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/// Down when no scan for due sagas ran lately: deadlines pass unnoticed. `WAITING` while deadlines or parked inputs are
-/// held up, which leaves the application's status as it is.
+/// Down when no scan for due sagas ran lately: deadlines pass unnoticed. `WAITING` while deadlines, parked inputs or
+/// local steps are held up, which leaves the application's status as it is.
 final class DueSagasHealth implements HealthIndicator {
     private static final Duration LONGEST_SCAN = Duration.ofMinutes(1);
 

@@ -1,70 +1,120 @@
 package io.highwater.saga;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/// Spares a saga that has reached a local step the wait for the next scan. What does not fit in here, or is here at a
-/// stop, is due in the database, where [DueSagas] finds it. Its executor is no bean, which would displace Spring
-/// Boot's.
+/// The threads of local steps. Steps take turns, and none gets more than half of the threads, so one that hangs does
+/// not stop the others. What does not fit in here, or is here at a stop, is due in the database, where [DueSagas]
+/// finds it. Its executor is no bean, which would displace Spring Boot's.
 ///
 /// Thread-safety: any thread.
 final class LocalQueue implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(LocalQueue.class);
-    private static final int CAPACITY = 10_000;
+    private static final int CAPACITY_PER_CODE = 10_000;
     private static final int SECONDS_TO_FINISH = 5;
 
-    private final Consumer<UUID> localSteps;
-    private final ThreadPoolTaskExecutor thread = new ThreadPoolTaskExecutor();
-    private volatile boolean running;
+    private final BiConsumer<UUID, LocalCode> localSteps;
+    private final int threads;
+    private final ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
+    private final SequencedMap<LocalCode, SequencedSet<UUID>> waiting = new LinkedHashMap<>();
 
-    LocalQueue(Consumer<UUID> localSteps) {
+    /// One entry for each thread that is taken.
+    private final List<LocalCode> active = new ArrayList<>();
+
+    private boolean running;
+
+    LocalQueue(BiConsumer<UUID, LocalCode> localSteps, int threads) {
         this.localSteps = localSteps;
-        thread.setThreadFactory(Thread.ofPlatform()
-                .name("saga-local-steps")
+        this.threads = threads;
+        executor.setThreadFactory(Thread.ofPlatform()
+                .name("saga-local-steps-", 1)
                 .daemon()
                 .inheritInheritableThreadLocals(false)
                 .factory());
-        thread.setQueueCapacity(CAPACITY);
-        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-        thread.setWaitForTasksToCompleteOnShutdown(true);
-        thread.setAwaitTerminationSeconds(SECONDS_TO_FINISH);
+        executor.setCorePoolSize(threads);
+        executor.setWaitForTasksToCompleteOnShutdown(true);
+        executor.setAwaitTerminationSeconds(SECONDS_TO_FINISH);
     }
 
-    void add(UUID sagaId) {
-        if (running) {
-            thread.execute(() -> run(sagaId));
+    int threadsPerCode() {
+        return Math.max(1, threads / 2);
+    }
+
+    synchronized void add(UUID sagaId, LocalCode code) {
+        var sagas = waiting.computeIfAbsent(code, key -> new LinkedHashSet<>());
+        if (sagas.size() < CAPACITY_PER_CODE) {
+            sagas.add(sagaId);
+        }
+        dispatch();
+    }
+
+    /// Removes the sagas that wait for a thread for this code.
+    synchronized Set<UUID> drain(LocalCode code) {
+        var sagas = waiting.remove(code);
+        return sagas == null ? Set.of() : sagas;
+    }
+
+    private void dispatch() {
+        for (var entry : new LinkedHashMap<>(waiting).entrySet()) {
+            var code = entry.getKey();
+            var sagas = entry.getValue();
+            while (running && !sagas.isEmpty() && hasThreadFor(code)) {
+                var sagaId = sagas.removeFirst();
+                waiting.putLast(code, sagas);
+                active.add(code);
+                executor.execute(() -> run(sagaId, code));
+            }
         }
     }
 
-    private void run(UUID sagaId) {
+    private boolean hasThreadFor(LocalCode code) {
+        return active.size() < threads && Collections.frequency(active, code) < threadsPerCode();
+    }
+
+    private void run(UUID sagaId, LocalCode code) {
         try {
-            if (running) {
-                localSteps.accept(sagaId);
-            }
+            localSteps.accept(sagaId, code);
         } catch (RuntimeException e) {
             LOG.atDebug().setCause(e).log("the local step of saga {} is left to the next scan", sagaId);
+        } finally {
+            release(code);
         }
+    }
+
+    private synchronized void release(LocalCode code) {
+        active.remove(code);
+        dispatch();
     }
 
     @Override
-    public void start() {
-        thread.initialize();
+    public synchronized void start() {
+        executor.initialize();
         running = true;
+        dispatch();
     }
 
     @Override
     public void stop() {
-        running = false;
-        thread.shutdown();
+        synchronized (this) {
+            running = false;
+        }
+        executor.shutdown();
     }
 
     @Override
-    public boolean isRunning() {
+    public synchronized boolean isRunning() {
         return running;
     }
 }

@@ -1,19 +1,27 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.consume.internal.transaction.Backend;
 import io.highwater.saga.engine.Decision.Moved;
-import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.Local;
 import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Runs the code of local steps. Each attempt has a transaction of its own, so a failure does not roll back the reply
 /// that led to the step, and can be noted in the saga.
@@ -21,13 +29,17 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Thread-safety: any thread.
 final class LocalSteps {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSteps.class);
+    private static final String SPAN = "saga local step";
 
     private final SagaStore store;
     private final Mailbox mailbox;
     private final Turns turns;
     private final SagaTrace trace;
     private final TransactionOperations transactions;
+    private final FailedTurns failures;
+    private final DataSource database;
     private final CommitCheck commitCheck;
+    private final Set<LocalAttempt> attempts = ConcurrentHashMap.newKeySet();
 
     LocalSteps(
             SagaStore store,
@@ -35,44 +47,83 @@ final class LocalSteps {
             Turns turns,
             SagaTrace trace,
             TransactionOperations transactions,
-            CommitCheck commitCheck) {
+            FailedTurns failures,
+            DataSource database) {
         this.store = store;
         this.mailbox = mailbox;
         this.turns = turns;
         this.trace = trace;
         this.transactions = transactions;
-        this.commitCheck = commitCheck;
+        this.failures = failures;
+        this.database = database;
+        this.commitCheck = new CommitCheck(JdbcClient.create(database));
     }
 
-    /// Runs the saga's code if it is due. Throws when not even a failure can be stored.
-    void run(UUID sagaId) {
-        var attempted = new ArrayList<Awaiting>();
+    /// Runs this code if it is due in the saga. Throws when not even a failure can be stored.
+    void run(UUID sagaId, LocalCode code) {
+        var begun = new ArrayList<LocalAttempt>();
         try {
-            withDueCode(sagaId, saga -> {
-                attempted.addAll(saga.state().awaiting());
-                turns.running(saga).dueCode().ifPresent(code -> store(saga, code.get()));
-            });
+            transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
+                begun.add(begin(saga));
+                turns.running(saga).dueCode().ifPresent(due -> store(saga, due.get()));
+            }));
         } catch (RuntimeException | Error e) {
-            if (attempted.isEmpty()) {
-                throw e;
+            if (begun.isEmpty()) {
+                failures.wakeUpFailed(sagaId, e);
+            } else {
+                begun.getFirst().threw(e);
+                noteFailure(begun.getFirst());
             }
-            var noted = new AtomicBoolean();
-            withDueCode(sagaId, saga -> noted.set(noteFailure(saga, attempted.getFirst(), e)));
-            if (!noted.get()) {
-                LOG.atWarn()
-                        .setCause(e)
-                        .log(
-                                "the code of {} threw, and saga {} has moved on or expired",
-                                attempted.getFirst().step(),
-                                sagaId);
-            }
+        } finally {
+            begun.forEach(LocalAttempt::returned);
+            attempts.removeIf(LocalAttempt::isOver);
         }
     }
 
-    private void withDueCode(UUID sagaId, Consumer<StoredSaga> work) {
-        transactions.executeWithoutResult(transaction -> mailbox.open(Address.of(sagaId))
-                .filter(turns::hasDueCode)
-                .ifPresent(saga -> trace.goOn(saga, "saga local step", () -> work.accept(saga))));
+    /// Those that run, or whose failure is yet to be noted.
+    List<LocalAttempt> attempts() {
+        attempts.removeIf(LocalAttempt::isOver);
+        return List.copyOf(attempts);
+    }
+
+    /// Any thread may do it, since that of the attempt may never return. Does nothing while the saga is locked.
+    void noteFailure(LocalAttempt attempt) {
+        var before = attempt.saga();
+        attempt.unnotedFailure()
+                .ifPresent(thrown -> inTransaction(before.id(), () -> {
+                    if (store.lockedByOther(Address.of(before.id())).isEmpty() && attempt.markNoted()) {
+                        mailbox.open(Address.of(before.id()))
+                                .ifPresent(saga -> trace.goOn(saga, SPAN, () -> fail(saga, before, thrown)));
+                    }
+                }));
+    }
+
+    /// Fails the due attempt without running it.
+    void refuse(UUID sagaId, LocalCode code, Throwable reason) {
+        inTransaction(sagaId, () -> ifDue(sagaId, code, saga -> fail(saga, saga, reason)));
+    }
+
+    /// Does not wait for a lock, whose holder may be the same code at another instance. The scan brings the saga back.
+    private void ifDue(UUID sagaId, LocalCode code, Consumer<StoredSaga> work) {
+        if (store.lockedByOther(Address.of(sagaId)).isEmpty() && !hasUnnotedFailure(sagaId)) {
+            mailbox.open(Address.of(sagaId))
+                    .filter(saga -> turns.hasDueCode(saga) && LocalCode.of(saga).equals(code))
+                    .ifPresent(saga -> trace.goOn(saga, SPAN, () -> work.accept(saga)));
+        }
+    }
+
+    private boolean hasUnnotedFailure(UUID sagaId) {
+        return attempts.stream()
+                .anyMatch(it ->
+                        it.saga().id().equals(sagaId) && it.unnotedFailure().isPresent());
+    }
+
+    private LocalAttempt begin(StoredSaga saga) {
+        var timeout = turns.localStepOf(saga).flatMap(Local::timeout).orElse(null);
+        var attempt = new LocalAttempt(saga, timeout, Backend.of(DataSourceUtils.getConnection(database)));
+        TransactionSynchronizationManager.registerSynchronization(attempt);
+        attempts.add(attempt);
+        return attempt;
     }
 
     private void store(StoredSaga before, Moved moved) {
@@ -86,21 +137,26 @@ final class LocalSteps {
         commitCheck.register();
     }
 
-    /// Returns false when another instance has had the saga since the rollback.
-    private boolean noteFailure(StoredSaga saga, Awaiting attempted, Throwable thrown) {
-        var due = saga.state().awaiting().getFirst();
-        if (due.leg() != attempted.leg()
-                || !due.step().equals(attempted.step())
-                || due.attempt() != attempted.attempt()) {
-            return false;
+    /// Since the rollback, the saga may have moved on or expired. Then the failure only joins its timeline.
+    private void fail(StoredSaga saga, StoredSaga before, Throwable thrown) {
+        var attempted = before.state().awaiting().getFirst();
+        var failed = saga.state().awaiting().contains(attempted)
+                ? turns.running(saga).failed(thrown)
+                : Optional.<Moved>empty();
+        failed.ifPresentOrElse(
+                moved -> turns.store(saga, moved), () -> failures.note(before, "an attempt failed", thrown));
+        if (failed.isEmpty()
+                || (attempted.attempt() == 1
+                        && failed.get().timeline().getFirst().what() == What.CODE_FAILED)) {
+            LOG.atWarn().setCause(thrown).log("the code of {} threw", attempted.step());
         }
-        var failed = turns.running(saga).failed(thrown);
-        failed.ifPresent(moved -> {
-            turns.store(saga, moved);
-            if (due.attempt() == 1 && moved.timeline().getFirst().what() == What.CODE_FAILED) {
-                LOG.atWarn().setCause(thrown).log("the code of {} threw", due.step());
-            }
-        });
-        return failed.isPresent();
+    }
+
+    private void inTransaction(UUID sagaId, Runnable turn) {
+        try {
+            transactions.executeWithoutResult(transaction -> turn.run());
+        } catch (RuntimeException | Error e) {
+            failures.wakeUpFailed(sagaId, e);
+        }
     }
 }

@@ -14,10 +14,12 @@ import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,8 @@ final class Mailbox {
     private final SagaStore store;
     private final ParkedInputs parked;
     private final Turns turns;
+    private final FailedTurns failures;
+    private final boolean hasLocalSteps;
     private final Vocabulary vocabulary;
     private final PayloadReader payloads;
     private final Clock clock;
@@ -42,13 +46,16 @@ final class Mailbox {
             SagaStore store,
             ParkedInputs parked,
             Turns turns,
-            Vocabulary vocabulary,
+            FailedTurns failures,
+            Definitions definitions,
             PayloadReader payloads,
             Clock clock) {
         this.store = store;
         this.parked = parked;
         this.turns = turns;
-        this.vocabulary = vocabulary;
+        this.failures = failures;
+        this.hasLocalSteps = definitions.hasLocalSteps();
+        this.vocabulary = definitions.vocabulary();
         this.payloads = payloads;
         this.clock = clock;
     }
@@ -60,6 +67,20 @@ final class Mailbox {
         } catch (IllegalArgumentException e) {
             return new Replied(message, Replied.UNSTATED);
         }
+    }
+
+    /// The saga, not locked, if local code has been due for so long and holds its lock. Park its input then: a listener
+    /// that waits for that lock holds up the replies and deadlines of all sagas.
+    Optional<StoredSaga> inLocalCode(Address address, Duration atLeast) {
+        if (!hasLocalSteps || !store.canPark()) {
+            return Optional.empty();
+        }
+        return store.lockedByOther(address)
+                .filter(saga -> turns.localStepOf(saga).isPresent())
+                .filter(saga -> saga.state()
+                        .wakeUp()
+                        .filter(due -> !due.plus(atLeast).isAfter(clock.instant()))
+                        .isPresent());
     }
 
     /// Locks a saga, and delivers what is parked for it.
@@ -81,7 +102,7 @@ final class Mailbox {
     Moved deliver(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
         Moved moved;
         try {
-            moved = turns.decide(saga, event);
+            moved = notingFailure(saga, nameOf(event), () -> turns.decide(saga, event));
         } catch (StrandedException e) {
             if (!park(toPark.apply(Address.of(saga.id())))) {
                 throw e;
@@ -94,8 +115,24 @@ final class Mailbox {
                     saga.version()));
             return new Moved(saga.state(), List.of(), List.of());
         }
-        turns.store(saga, moved);
+        notingFailure(saga, nameOf(event), () -> turns.store(saga, moved));
         return moved;
+    }
+
+    /// Runs a part of a turn. What that throws also goes to the timeline, unless it only takes another instance.
+    <T> T notingFailure(StoredSaga saga, String input, Supplier<T> part) {
+        try {
+            return part.get();
+        } catch (Throwable e) {
+            if (!(e instanceof StrandedException) || e.getCause() != null) {
+                failures.note(saga, "could not take " + input, e);
+            }
+            throw e;
+        }
+    }
+
+    private static String nameOf(SagaEvent event) {
+        return event instanceof Replied reply ? reply.name() : "the cancellation";
     }
 
     Moved cancel(StoredSaga saga, String reason) {
@@ -127,9 +164,10 @@ final class Mailbox {
     StoredSaga catchUp(StoredSaga locked, long upTo) {
         var saga = locked;
         for (var entry : parked.lock(saga.id(), upTo)) {
+            var before = saga;
             Optional<Moved> moved;
             try {
-                moved = decide(saga, entry.input());
+                moved = notingFailure(before, "a parked input", () -> decide(before, entry.input()));
             } catch (StrandedException e) {
                 if (upTo != LATEST) { // The scan took this version for one that runs here.
                     parked.putOff(upTo, null, clock.instant());
@@ -140,7 +178,7 @@ final class Mailbox {
                 continue;
             }
             if (parked.take(entry.number()).isPresent() && moved.isPresent()) {
-                saga = turns.store(saga, moved.get());
+                saga = notingFailure(before, "a parked input", () -> turns.store(before, moved.get()));
             }
         }
         return saga;

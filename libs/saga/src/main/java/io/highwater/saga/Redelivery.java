@@ -1,6 +1,7 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.LogText;
+import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import java.time.Duration;
@@ -84,7 +85,8 @@ final class Redelivery {
             transactions.executeWithoutResult(transaction -> {
                 if (next.sagaId() == null) {
                     parked.take(next.number()).ifPresent(this::route);
-                } else {
+                } else if (mailbox.inLocalCode(Address.of(next.sagaId()), Duration.ZERO)
+                        .isEmpty()) {
                     store.lock(next.sagaId())
                             .ifPresent(saga ->
                                     trace.goOn(saga, "saga parked input", () -> mailbox.catchUp(saga, next.number())));

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -94,9 +95,13 @@ final class Router {
     private Set<String> reply(Received received, Set<Address> addresses, Set<Address> started) {
         var reply = Mailbox.replied(received.message(), received.envelope());
         var found = new LinkedHashMap<UUID, StoredSaga>();
+        var busy = new HashSet<UUID>();
         var missing = new ArrayList<Address>();
         for (var address : addresses) {
-            mailbox.open(address, received.number())
+            var inLocalCode = mailbox.inLocalCode(address, Duration.ZERO);
+            inLocalCode.ifPresent(saga -> busy.add(saga.id()));
+            inLocalCode
+                    .or(() -> mailbox.open(address, received.number()))
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
         }
         // Of several sagas that are not there yet, the cause will tell which one has asked.
@@ -114,15 +119,20 @@ final class Router {
                         .log("{} for an unknown saga: {}; {}", reply.name(), saga, fate);
             }
         }
-        deliver(received, reply, found.values());
+        deliver(received, reply, found.values(), busy);
         return found.values().stream().map(StoredSaga::type).collect(Collectors.toSet());
     }
 
-    private void deliver(Received received, Replied reply, Collection<StoredSaga> found) {
+    /// @param busy those in local code
+    private void deliver(Received received, Replied reply, Collection<StoredSaga> found, Set<UUID> busy) {
         var hasAsker = found.size() > 1 && found.stream().anyMatch(saga -> hasAsked(saga, reply));
         for (var saga : found) {
             if (received.sagaTypes().test(saga.type())
                     && (!hasAsker || hasAsked(saga, reply) || definitions.isSignal(saga.type(), reply.message()))) {
+                if (busy.contains(saga.id())) {
+                    mailbox.park(new ParkedInput(Kind.REPLY, Address.of(saga.id()), received.envelope()));
+                    continue;
+                }
                 // A listener of one saga's end may have moved the next.
                 var current = found.size() == 1
                         ? saga
@@ -138,6 +148,10 @@ final class Router {
 
     /// @param started a message does not cancel the saga that it starts
     private void cancel(Received received, Address address, String reason, Set<Address> started) {
+        if (mailbox.inLocalCode(address, Duration.ZERO).isPresent()) {
+            mailbox.park(ParkedInput.cancellation(address, reason));
+            return;
+        }
         var saga = mailbox.open(address, received.number());
         if (saga.isPresent()) {
             mailbox.cancel(saga.get(), reason);

@@ -139,9 +139,19 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
+    FailedTurns highwaterSagaFailedTurns(SagaStore store, Turns turns) {
+        return new FailedTurns(store, turns, transactions, clock);
+    }
+
+    @Bean
     Mailbox highwaterSagaMailbox(
-            SagaStore store, ParkedInputs parked, Turns turns, Definitions definitions, PayloadReader payloads) {
-        return new Mailbox(store, parked, turns, definitions.vocabulary(), payloads, clock);
+            SagaStore store,
+            ParkedInputs parked,
+            Turns turns,
+            FailedTurns failures,
+            Definitions definitions,
+            PayloadReader payloads) {
+        return new Mailbox(store, parked, turns, failures, definitions, payloads, clock);
     }
 
     @Bean
@@ -171,20 +181,33 @@ public final class SagaAutoConfiguration {
 
     @Bean
     LocalQueue highwaterSagaLocalQueue(ObjectProvider<LocalSteps> localSteps) {
-        return new LocalQueue(sagaId -> localSteps.getObject().run(sagaId));
+        return new LocalQueue((sagaId, code) -> localSteps.getObject().run(sagaId, code), settings.localThreads());
     }
 
     @Bean
     LocalSteps highwaterSagaLocalSteps(
-            SagaStore store, Mailbox mailbox, Turns turns, SagaTrace trace, DataSource dataSource) {
-        return new LocalSteps(
-                store, mailbox, turns, trace, transactions, new CommitCheck(JdbcClient.create(dataSource)));
+            SagaStore store,
+            Mailbox mailbox,
+            Turns turns,
+            SagaTrace trace,
+            FailedTurns failures,
+            DataSource dataSource) {
+        return new LocalSteps(store, mailbox, turns, trace, transactions, failures, dataSource);
     }
 
     @Bean
-    WakeUps highwaterSagaWakeUps(
-            SagaStore store, Mailbox mailbox, Turns turns, LocalSteps localSteps, SagaTrace trace) {
-        return new WakeUps(store, mailbox, turns, localSteps, trace, transactions, clock);
+    LocalWatchdog highwaterSagaLocalWatchdog(LocalSteps steps, LocalQueue queue) {
+        return new LocalWatchdog(steps, queue);
+    }
+
+    @Bean
+    Repeated highwaterSagaLocalTimeouts(LocalWatchdog watchdog) {
+        return new Repeated("saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::check);
+    }
+
+    @Bean
+    WakeUps highwaterSagaWakeUps(SagaStore store, Mailbox mailbox, Turns turns, FailedTurns failures, SagaTrace trace) {
+        return new WakeUps(store, mailbox, turns, failures, trace, transactions, clock);
     }
 
     @Bean
@@ -204,11 +227,13 @@ public final class SagaAutoConfiguration {
             Definitions definitions,
             Redelivery redelivery,
             WakeUps wakeUps,
+            FailedTurns failures,
+            LocalWatchdog locals,
             Subscriptions subscriptions,
             GroupProgress progress) {
         var listening = new ListeningGroup(group, definitions.vocabulary().topics(), subscriptions, progress);
         var watermark = new Watermark(listening, settings, System::nanoTime);
-        return new DueSagas(store, definitions.versions(), redelivery, wakeUps, watermark, clock);
+        return new DueSagas(store, definitions.versions(), redelivery, wakeUps, failures, locals, watermark, clock);
     }
 
     @Bean

@@ -12,8 +12,12 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.store.ParkedInput;
 import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionOperations;
@@ -56,7 +60,9 @@ public final class Sagas {
     /// @param businessKey what the saga is about, 1 to 64 characters
     /// @param data        what its commands are built from; stored as JSON
     /// @return the id of the saga, new or not
-    /// @throws IllegalArgumentException when the type is not defined, or the key or the data does not fit it
+    /// @throws IllegalArgumentException when the type is not defined, the key or the data does not fit
+    /// it, or a part of
+    ///     the data would be lost
     public UUID start(String type, String businessKey, Object data) {
         if (!isBusinessKey(businessKey)) {
             throw new IllegalArgumentException(
@@ -75,17 +81,19 @@ public final class Sagas {
     }
 
     /// Asks a saga to compensate. Once its pivot is sent, the request is only noted in its timeline. If this
-    /// instance lacks the saga's version, the request is stored for one that has it.
+    /// instance lacks the saga's version, or a local step of it hangs, the request is stored for later.
     ///
     /// @param reason for people
     /// @return the state after that; empty when there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
-        return inTransaction(() -> mailbox.open(Address.of(type, businessKey))
-                .map(saga -> mailbox.cancel(saga, reason).state()));
+        var address = Address.of(type, businessKey);
+        return inTransaction(() -> parkIfHanging(address, () -> ParkedInput.cancellation(address, reason))
+                .or(() -> mailbox.open(address)
+                        .map(saga -> mailbox.cancel(saga, reason).state())));
     }
 
     /// Gives a saga a message that one of its [waits][io.highwater.saga.engine.Wait] takes. It is kept if the wait has
-    /// not begun yet, or if this instance lacks the saga's version.
+    /// not begun yet, if this instance lacks the saga's version, or if a local step of it hangs.
     ///
     /// @return false when there is no such saga, or it no longer waits for the message
     /// @throws IllegalArgumentException when no version of the type waits for such a message
@@ -95,25 +103,55 @@ public final class Sagas {
                     .formatted(type, message.getClass().getName()));
         }
         var event = new Replied(message, Replied.UNSTATED);
+        var address = Address.of(type, businessKey);
+        Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
         return isBusinessKey(businessKey)
-                && inTransaction(() -> mailbox.open(Address.of(type, businessKey))
-                        .map(saga ->
-                                mailbox.deliver(saga, event, to -> ParkedInput.signal(to, definitions.write(message))))
-                        .filter(moved -> moved.timeline().stream().noneMatch(it -> it.what() == What.ANSWER_IGNORED))
-                        .isPresent());
+                && inTransaction(() ->
+                        parkIfHanging(address, () -> toPark.apply(address)).isPresent()
+                                || mailbox.open(address)
+                                        .map(saga -> mailbox.deliver(saga, event, toPark))
+                                        .filter(moved -> moved.timeline().stream()
+                                                .noneMatch(it -> it.what() == What.ANSWER_IGNORED))
+                                        .isPresent());
+    }
+
+    /// A signal from an operator, whom the timeline names. It is refused if no wait of the saga takes it any more, or
+    /// if the wait's `onMessage` throws.
+    ///
+    /// @return empty when there is no such saga
+    /// @throws IllegalArgumentException when the operator or the reason is blank
+    public Optional<Decision> signal(UUID sagaId, Object message, String operator, String reason) {
+        if (operator.isBlank() || reason.isBlank()) {
+            throw new IllegalArgumentException("a signal needs an operator and a reason");
+        }
+        return operate(sagaId, "SIGNAL", running -> running.signal(message, operator, reason));
     }
 
     /// Does what an operator asks for, if the state of the saga allows it.
     ///
     /// @return empty when there is no such saga
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
-        return inTransaction(() -> mailbox.open(Address.of(sagaId)).map(saga -> {
-            var decision = decide(saga, operation);
-            if (decision instanceof Moved moved) {
-                trace.goOn(saga, "saga " + operation.action(), () -> turns.store(saga, moved));
-            }
-            return decision;
-        }));
+        return operate(sagaId, operation.action().name(), running -> running.operate(operation));
+    }
+
+    private Optional<Decision> operate(UUID sagaId, String action, Function<Turns.Running<?>, Decision> operation) {
+        return inTransaction(() -> mailbox.inLocalCode(Address.of(sagaId), DueSagas.USUAL_DELAY)
+                .<Decision>map(saga -> new Decision.Refused(LocalCode.of(saga) + " is still running"))
+                .or(() -> mailbox.open(Address.of(sagaId))
+                        .map(saga -> mailbox.notingFailure(saga, action, () -> {
+                            var decision = decide(saga, operation);
+                            if (decision instanceof Moved moved) {
+                                trace.goOn(saga, "saga " + action, () -> turns.store(saga, moved));
+                            }
+                            return decision;
+                        }))));
+    }
+
+    /// By their names on the wire, the messages that the saga's current and later waits take. Empty when it compensates
+    /// or has ended, or when this instance lacks its version.
+    public SortedMap<String, Class<?>> signalsOf(StoredSaga saga) {
+        var types = definitions.of(saga).map(it -> it.signalTypes(saga.state())).orElse(Set.of());
+        return Vocabulary.byName(types);
     }
 
     /// The definition with the type and the version of this saga; empty when it was removed.
@@ -133,18 +171,28 @@ public final class Sagas {
         return transactions.execute(transaction -> change.get());
     }
 
+    /// Short code is waited for, so that the caller learns the result.
+    private Optional<SagaState> parkIfHanging(Address address, Supplier<ParkedInput> input) {
+        var saga = mailbox.inLocalCode(address, DueSagas.USUAL_DELAY);
+        saga.ifPresent(it -> mailbox.park(input.get()));
+        return saga.map(StoredSaga::state);
+    }
+
     private UUID startAgain(String type, String businessKey) {
-        var known = mailbox.open(Address.of(type, businessKey)).orElseThrow();
+        var address = Address.of(type, businessKey);
+        var known = mailbox.inLocalCode(address, Duration.ZERO)
+                .or(() -> mailbox.open(address))
+                .orElseThrow();
         turns.noteRepeatedStart(known);
         return known.id();
     }
 
-    private Decision decide(StoredSaga saga, Operation operation) {
+    private Decision decide(StoredSaga saga, Function<Turns.Running<?>, Decision> operation) {
         if (saga.state().status().isFinal()) {
             return EndedSaga.REFUSAL;
         }
         try {
-            return turns.running(saga).operate(operation);
+            return operation.apply(turns.running(saga));
         } catch (StrandedException e) {
             return new Decision.Refused(String.valueOf(e.getMessage()));
         }

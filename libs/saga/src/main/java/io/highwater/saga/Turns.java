@@ -5,13 +5,13 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
+import io.highwater.saga.engine.Local;
 import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.Saga;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState;
-import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
@@ -21,7 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /// Lets the engine decide about a stored saga, and stores the decision. The caller has a transaction, and has the saga
@@ -32,11 +32,16 @@ final class Turns {
     private final Definitions definitions;
     private final SagaStore store;
     private final SagaOutlet outlet;
-    private final Consumer<UUID> localSteps;
+    private final BiConsumer<UUID, LocalCode> localSteps;
     private final Clock clock;
 
     /// @param localSteps is told after the commit of each saga that has reached a local step
-    Turns(Definitions definitions, SagaStore store, SagaOutlet outlet, Consumer<UUID> localSteps, Clock clock) {
+    Turns(
+            Definitions definitions,
+            SagaStore store,
+            SagaOutlet outlet,
+            BiConsumer<UUID, LocalCode> localSteps,
+            Clock clock) {
         this.definitions = definitions;
         this.store = store;
         this.outlet = outlet;
@@ -88,7 +93,15 @@ final class Turns {
     }
 
     boolean hasDueCode(StoredSaga saga) {
-        return isAtLocalStep(saga) && running(saga).dueCode().isPresent();
+        return localStepOf(saga).isPresent() && running(saga).dueCode().isPresent();
+    }
+
+    /// The local step that the saga is at.
+    Optional<Local<?>> localStepOf(StoredSaga saga) {
+        return saga.state().awaiting().stream()
+                .findFirst()
+                .flatMap(awaited -> definitions.of(saga).flatMap(it -> it.step(awaited.step())))
+                .map(step -> step.unconditional() instanceof Local<?> local ? local : null);
     }
 
     /// Returns the saga as it is then.
@@ -111,14 +124,8 @@ final class Turns {
     private void release(StoredSaga saga, Moved moved) {
         outlet.release(saga, moved);
         if (hasDueCode(saga)) {
-            AfterCommit.run(() -> localSteps.accept(saga.id()));
+            AfterCommit.run(() -> localSteps.accept(saga.id(), LocalCode.of(saga)));
         }
-    }
-
-    private boolean isAtLocalStep(StoredSaga saga) {
-        return saga.state().awaiting().stream()
-                .flatMap(awaited -> definitions.of(saga).flatMap(it -> it.step(awaited.step())).stream())
-                .anyMatch(step -> step.kind() == StepKind.LOCAL);
     }
 
     private <D> Running<D> running(StoredSaga stored, SagaDefinition<D> definition) {
@@ -144,6 +151,14 @@ final class Turns {
 
         Decision operate(Operation operation) {
             return machine.operate(saga, state, operation, now);
+        }
+
+        Decision signal(Object message, String operator, String reason) {
+            return machine.signal(saga, state, message, operator, reason, now);
+        }
+
+        Moved callOperator(String why) {
+            return machine.callOperator(saga, state, why, now);
         }
 
         Optional<Supplier<Moved>> dueCode() {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +53,13 @@ final class Vocabulary {
 
     Optional<Class<?>> classOf(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /// With the subtypes in place of a sealed type.
+    static SortedMap<String, Class<?>> byName(Set<Class<?>> types) {
+        var named = new TreeMap<String, Class<?>>();
+        records(types).forEach(type -> named.put(MessageTypes.of(type).orElseThrow(), type));
+        return named;
     }
 
     /// Whether a topic brings this message in any major version.

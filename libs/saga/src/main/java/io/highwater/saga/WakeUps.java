@@ -5,13 +5,13 @@ import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import io.highwater.saga.store.Version;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiConsumer;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Wakes one due saga at a time. Instances share the work: a saga that another one has locked, or whose version only
@@ -22,34 +22,45 @@ record WakeUps(
         SagaStore store,
         Mailbox mailbox,
         Turns turns,
-        LocalSteps localSteps,
+        FailedTurns failures,
         SagaTrace trace,
         TransactionOperations transactions,
         Clock clock) {
-    /// Applications set the level under this name.
-    private static final Logger LOG = LoggerFactory.getLogger(DueSagas.class);
+    private static final long MAX_SECONDS_HIDDEN = 60;
 
     /// Returns false when no saga of these versions was due by then. Throws when the database is down.
-    boolean wakeNext(Set<Version> versions, Instant dueBy) {
+    ///
+    /// @param localSteps gets a saga whose code is due, without a transaction
+    boolean wakeNext(Set<Version> versions, Instant dueBy, BiConsumer<UUID, LocalCode> localSteps) {
         var due = new AtomicReference<Optional<UUID>>(Optional.empty());
         try {
             Optional<StoredSaga> withDueCode = transactions.execute(transaction -> {
                 due.set(store.lockNextDue(dueBy, versions));
                 var saga = due.get().map(Address::of).flatMap(mailbox::open);
                 if (saga.filter(turns::hasDueCode).isPresent()) {
+                    saga.ifPresent(this::hideWhileQueued);
                     return saga;
                 }
                 saga.ifPresent(it -> passDeadlines(it, dueBy));
                 return Optional.empty();
             });
-            withDueCode.map(StoredSaga::id).ifPresent(localSteps::run);
+            withDueCode.ifPresent(saga -> localSteps.accept(saga.id(), LocalCode.of(saga)));
         } catch (RuntimeException | Error e) {
             if (due.get().isEmpty()) {
                 throw e;
             }
-            putOff(due.get().orElseThrow(), e);
+            failures.wakeUpFailed(due.get().orElseThrow(), e);
         }
         return due.get().isPresent();
+    }
+
+    /// For as long as its code has been due, so that a long queue does not fill the scans; but not past its deadline.
+    private void hideWhileQueued(StoredSaga saga) {
+        var now = clock.instant();
+        var waited = Duration.between(saga.state().wakeUp().orElse(now), now);
+        var next = now.plusSeconds(Math.clamp(waited.toSeconds(), 1, MAX_SECONDS_HIDDEN));
+        var deadline = saga.state().expiresAt();
+        store.wakeAt(saga.id(), deadline.isAfter(now) && deadline.isBefore(next) ? deadline : next);
     }
 
     private void passDeadlines(StoredSaga saga, Instant upTo) {
@@ -57,14 +68,5 @@ record WakeUps(
                 saga,
                 "saga deadline",
                 () -> turns.store(saga, turns.running(saga).passDeadlines(upTo)));
-    }
-
-    /// In an outage this throws too, and the saga stays due.
-    private void putOff(UUID sagaId, Throwable cause) {
-        transactions.executeWithoutResult(transaction -> store.putOff(sagaId, clock.instant()));
-        LOG.atError()
-                .addKeyValue("sagaId", sagaId)
-                .setCause(cause)
-                .log("the saga {} could not be woken; put off", sagaId);
     }
 }

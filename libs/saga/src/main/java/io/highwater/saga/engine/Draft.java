@@ -217,11 +217,15 @@ final class Draft<D> {
     }
 
     void note(What what, String step, String detail) {
-        timeline.add(new TimelineEntry(now, what, TimelineEntry.SAGA, step, detail));
+        note(what, step, TimelineEntry.SAGA, detail);
     }
 
     void note(What what, String step, Operation operation) {
-        timeline.add(new TimelineEntry(now, what, operation.operator(), step, operation.reason()));
+        note(what, step, operation.operator(), operation.reason());
+    }
+
+    void note(What what, String step, String actor, String detail) {
+        timeline.add(new TimelineEntry(now, what, actor, step, detail));
     }
 
     void ignore(SagaEvent.Replied reply, String why) {

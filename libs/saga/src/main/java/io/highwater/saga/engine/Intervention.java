@@ -37,6 +37,20 @@ final class Intervention<D> {
         };
     }
 
+    Decision signalled(Object message, String operator, String reason) {
+        var signal = new SagaEvent.Replied(message, SagaEvent.Replied.UNSTATED);
+        draft.note(What.OPERATOR_SIGNALLED, draft.first().step(), operator, signal.name() + ": " + reason);
+        try {
+            new WaitTurn<>(draft).signalled(signal);
+        } catch (RuntimeException e) {
+            return new Refused("it cannot take this %s: %s".formatted(signal.name(), e));
+        }
+        var moved = draft.moved();
+        return moved.timeline().getLast().what() == What.ANSWER_IGNORED
+                ? new Refused("it does not wait for another " + signal.name())
+                : moved;
+    }
+
     private Decision retry(List<Awaiting> meant, Operation operation) {
         if (draft.isSuspended()) {
             return new Refused("the saga is suspended: resume it");

@@ -204,6 +204,17 @@ public final class SagaDefinition<D> {
         return types;
     }
 
+    /// Only those of the waits that a saga in this state is at, or may still reach.
+    public Set<Class<?>> signalTypes(SagaState state) {
+        return state.steps().stream()
+                .filter(step -> step.status() == StepStatus.WAITING
+                        || (step.status() == StepStatus.PENDING
+                                && state.failure().isNone()))
+                .flatMap(step -> waitOf(step.name()).stream())
+                .flatMap(wait -> wait.messages().types().stream())
+                .collect(Collectors.toSet());
+    }
+
     /// Whether one of its waits takes this message.
     public boolean isSignal(Object message) {
         return waits.values().stream().anyMatch(wait -> wait.messages().takes(message));

@@ -92,6 +92,14 @@ public final class SagaMachine<D> {
                 : new Intervention<>(new Draft<>(definition, copier, saga, state, now)).operated(operation);
     }
 
+    /// Takes the message of a [Wait] from an operator, unless it would be ignored or its function throws.
+    public Decision signal(Saga<D> saga, SagaState state, Object message, String operator, String reason, Instant now) {
+        return state.status().isFinal()
+                ? EndedSaga.REFUSAL
+                : new Intervention<>(new Draft<>(definition, copier, saga, state, now))
+                        .signalled(message, operator, reason);
+    }
+
     /// Stops the timers that are due and calls an operator, for a saga whose turn keeps failing. Runs no function of
     /// the definition.
     public Moved callOperator(Saga<D> saga, SagaState state, String why, Instant now) {

@@ -43,6 +43,8 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         /// It is for a wait that has not begun.
         MESSAGE_KEPT,
         CODE_RAN,
-        CODE_FAILED
+        /// Local code, a function of the definition or a listener of the saga's end threw.
+        CODE_FAILED,
+        OPERATOR_SIGNALLED
     }
 }

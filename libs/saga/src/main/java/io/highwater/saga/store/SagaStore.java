@@ -114,6 +114,21 @@ public final class SagaStore {
                 .param("key", businessKey));
     }
 
+    /// Locks a saga without waiting.
+    ///
+    /// @return its last committed state if another transaction has it locked; else empty
+    public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
+        var condition = address.sagaId() == null ? "type = :type AND business_key = :key" : "saga_id = :id";
+        return jdbc.sql(tables.in(Columns.SELECT_SAGA + """
+            WHERE %1$s AND NOT EXISTS (SELECT FROM saga_instance WHERE %1$s FOR NO KEY UPDATE SKIP LOCKED)\
+            """.formatted(condition)))
+                .param("id", address.sagaId())
+                .param("type", address.type())
+                .param("key", address.businessKey())
+                .query(Columns::saga)
+                .optional();
+    }
+
     /// Whether the tables of [ParkedInputs] and [SharedRoutes] are there. Tables made by hand may lack them.
     public boolean canPark() {
         return schemaVersion == 0 ? lookForParking() : schemaVersion >= WITH_PARKING;
@@ -178,6 +193,22 @@ public final class SagaStore {
         timelines.add(entries.stream().map(entry -> new Line(sagaId, entry)).toList());
     }
 
+    /// Adds to the timeline of a saga that may not exist, unless that ends with the same text. Needs no lock.
+    public void noteOnce(UUID sagaId, TimelineEntry entry) {
+        jdbc.sql(tables.in("""
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            SELECT saga_id, :at, :what, :actor, :step, :detail FROM saga_instance WHERE saga_id = :id
+                AND :detail IS DISTINCT FROM (SELECT detail FROM saga_log WHERE saga_id = :id ORDER BY n DESC LIMIT 1)\
+            """))
+                .param("id", sagaId)
+                .param("at", Columns.time(entry.at()))
+                .param("what", entry.what().name())
+                .param("actor", entry.actor())
+                .param("step", entry.step())
+                .param("detail", Columns.text(entry.detail()))
+                .update();
+    }
+
     /// Writes the changes that wait for the end of a listener's batch.
     public void flush() {
         states.flush();
@@ -201,6 +232,23 @@ public final class SagaStore {
             """))
                 .param("id", sagaId)
                 .param("now", Columns.time(now))
+                .update();
+    }
+
+    /// Those of these sagas that were [put off][#putOff] at least so often since they last moved.
+    public Set<UUID> putOffAmong(Set<UUID> sagaIds, int times) {
+        return Set.copyOf(jdbc.sql(tables.in(
+                        "SELECT saga_id FROM saga_instance WHERE saga_id = ANY (:ids) AND failed_turns >= :times"))
+                .param("ids", sagaIds.toArray(UUID[]::new))
+                .param("times", times)
+                .query((row, number) -> row.getObject(1, UUID.class))
+                .list());
+    }
+
+    /// Hides a due saga, which the caller has locked, from the scans until then or until it moves.
+    public void wakeAt(UUID sagaId, Instant time) {
+        jdbc.sql(tables.in("UPDATE saga_instance SET wake_at = ? WHERE saga_id = ?"))
+                .params(Columns.time(time), sagaId)
                 .update();
     }
 

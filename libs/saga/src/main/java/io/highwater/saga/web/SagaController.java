@@ -1,5 +1,7 @@
 package io.highwater.saga.web;
 
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.PayloadReader;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Operation;
@@ -18,12 +20,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.MethodArgumentNotValidException;
@@ -44,6 +49,7 @@ import org.springframework.web.method.annotation.HandlerMethodValidationExceptio
 @RestController
 @RequestMapping("${highwater.saga.endpoints.path:/sagas}")
 class SagaController {
+    private static final Logger LOG = LoggerFactory.getLogger(SagaController.class);
     private static final int MAX_LIMIT = 500;
     private static final String BAD_LIMIT = "must be between 1 and " + MAX_LIMIT;
 
@@ -52,12 +58,14 @@ class SagaController {
 
     private final Sagas sagas;
     private final SagaViews views;
+    private final PayloadReader payloads;
     private final String businessKeyName;
     private final Clock clock;
 
-    SagaController(Sagas sagas, SagaViews views, String businessKeyName, Clock clock) {
+    SagaController(Sagas sagas, SagaViews views, PayloadReader payloads, String businessKeyName, Clock clock) {
         this.sagas = sagas;
         this.views = views;
+        this.payloads = payloads;
         this.businessKeyName = businessKeyName;
         this.clock = clock;
     }
@@ -104,7 +112,35 @@ class SagaController {
         var definition = sagas.definitionOf(saga);
         Function<String, Optional<StepKind>> kinds =
                 name -> definition.flatMap(it -> it.step(name).map(Step::kind));
-        return SagaResource.of(saga, kinds, views.timeline(sagaId), businessKeyName);
+        return SagaResource.of(
+                saga, kinds, List.copyOf(sagas.signalsOf(saga).keySet()), views.timeline(sagaId), businessKeyName);
+    }
+
+    /// A route of its own, so that access to what may be personal data can be guarded and is logged.
+    @GetMapping("/{sagaId}/data")
+    SagaDataResource data(@PathVariable UUID sagaId, @Nullable Principal login) {
+        var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
+        LOG.info("the data of saga {} was read by {}", sagaId, LogText.of(SagaOperationRequest.actor(null, login)));
+        return new SagaDataResource(sagaId, saga.fullData().json());
+    }
+
+    @PostMapping("/{sagaId}/signal")
+    SagaResource signal(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaSignalRequest request, @Nullable Principal login) {
+        var operator = SagaOperationRequest.actor(request.operator(), login);
+        var signals = sagas.signalsOf(views.get(sagaId).orElseThrow(() -> unknown(sagaId)));
+        var type = signals.get(request.type());
+        if (type == null) {
+            throw new Refusal(
+                    HttpStatus.CONFLICT,
+                    "type",
+                    "is none of the signals that the saga takes now: " + signals.keySet(),
+                    request.type());
+        }
+        return answer(
+                sagaId,
+                sagas.signal(sagaId, request.read(payloads, type), operator, request.reason())
+                        .orElseThrow(() -> unknown(sagaId)));
     }
 
     @PostMapping("/{sagaId}/retry")
@@ -155,7 +191,10 @@ class SagaController {
     }
 
     private SagaResource operate(UUID sagaId, Operation operation) {
-        var decision = sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId));
+        return answer(sagaId, sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId)));
+    }
+
+    private SagaResource answer(UUID sagaId, Decision decision) {
         var saga = get(sagaId);
         if (decision instanceof Decision.Refused(String why)) {
             throw new Refusal(HttpStatus.CONFLICT, "state", "is %s: %s".formatted(saga.state(), why), saga.state());

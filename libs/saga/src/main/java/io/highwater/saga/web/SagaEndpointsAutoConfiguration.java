@@ -1,5 +1,6 @@
 package io.highwater.saga.web;
 
+import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.SagaAutoConfiguration;
 import io.highwater.saga.SagaSettings;
@@ -48,12 +49,14 @@ public final class SagaEndpointsAutoConfiguration {
         SagaController highwaterSagaController(
                 Sagas sagas,
                 SagaViews views,
+                PayloadReader payloads,
                 SagaSettings settings,
                 SagaEndpointSettings endpoints,
                 ObjectProvider<Clock> clock) {
             LoggerFactory.getLogger(SagaController.class)
                     .info("operators' endpoints for sagas are at {}", endpoints.path());
-            return new SagaController(sagas, views, settings.businessKeyName(), clock.getIfUnique(Clock::systemUTC));
+            return new SagaController(
+                    sagas, views, payloads, settings.businessKeyName(), clock.getIfUnique(Clock::systemUTC));
         }
     }
 

@@ -23,12 +23,15 @@ record SagaOperationRequest(
 
         @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
         String step) {
-    /// Of several wrong fields, the first of these is reported.
-    static final List<String> FIELDS = List.of("step", "operator", "reason");
+    /// Of several wrong fields, the first of these is reported. Also for a [SagaSignalRequest].
+    static final List<String> FIELDS = List.of("type", "step", "operator", "reason");
 
     Operation operation(Operation.Action action, @Nullable Principal login) {
-        String who = login == null ? Objects.requireNonNullElse(operator, "operator") : nameOf(login);
-        return new Operation(action, Objects.requireNonNullElse(step, ""), who, reason);
+        return new Operation(action, Objects.requireNonNullElse(step, ""), actor(operator, login), reason);
+    }
+
+    static String actor(@Nullable String operator, @Nullable Principal login) {
+        return login == null ? Objects.requireNonNullElse(operator, "operator") : nameOf(login);
     }
 
     /// Cut to what the timeline holds.

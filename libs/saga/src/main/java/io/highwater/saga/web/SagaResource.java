@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param traceId     trace in which it started; empty when it was not traced
 /// @param awaiting    the command whose reply is awaited, the most urgent of several; absent when the saga has ended
 /// @param alongside   the other awaited commands, where steps run side by side
+/// @param signals     the types of the messages that its current and later waits take
 record SagaResource(
         UUID sagaId,
         String type,
@@ -37,6 +38,7 @@ record SagaResource(
         String traceId,
         @Nullable AwaitingResource awaiting,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AwaitingResource> alongside,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> signals,
         List<StepResource> steps,
         List<TimelineEntry> timeline) {
     /// An awaited command, and how often it was sent.
@@ -50,6 +52,7 @@ record SagaResource(
     static SagaResource of(
             StoredSaga saga,
             Function<String, Optional<StepKind>> kinds,
+            List<String> signals,
             List<TimelineEntry> timeline,
             String businessKeyName) {
         var state = saga.state();
@@ -75,6 +78,7 @@ record SagaResource(
                 traceId(saga.traceparent()),
                 awaited.isEmpty() ? null : awaited.getFirst(),
                 awaited.stream().skip(1).toList(),
+                signals,
                 steps,
                 timeline);
     }

@@ -14,11 +14,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 ///
 /// @param connection      the driver's own, not the pool's
 /// @param socketTimeoutMs 0 without one
-record Backend(Connection connection, int pid, int socketTimeoutMs) {
+public record Backend(Connection connection, int pid, int socketTimeoutMs) {
     private static final Logger LOG = LoggerFactory.getLogger(Backend.class);
 
     /// Takes no round trip.
-    static Backend of(Connection pooled) {
+    public static Backend of(Connection pooled) {
         try {
             var driver = pooled.unwrap(PGConnection.class);
             var connection = driver instanceof Connection own ? own : pooled;
@@ -29,7 +29,7 @@ record Backend(Connection connection, int pid, int socketTimeoutMs) {
     }
 
     /// Ends its transaction, from any thread.
-    void abort() {
+    public void abort() {
         try {
             connection.unwrap(PGConnection.class).cancelQuery();
             connection.abort(Runnable::run);

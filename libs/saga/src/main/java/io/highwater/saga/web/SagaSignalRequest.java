@@ -1,0 +1,65 @@
+package io.highwater.saga.web;
+
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.UndecodableMessageException;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The body of an operator's signal.
+///
+/// @param type     the message's name on the wire: `Approved.v1`
+/// @param message  its payload; `{}` when absent
+/// @param reason   why
+/// @param operator name of the operator, for a request without a login; "operator" when absent
+record SagaSignalRequest(
+        @NotNull(message = Text.MISSING) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false)
+        String type,
+
+        @JsonDeserialize(using = Verbatim.class) @Nullable Object message,
+
+        @NotNull(message = Text.MISSING) @Size(max = 1_000, message = Text.TOO_LONG) @Text(blank = false)
+        String reason,
+
+        @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false) @Nullable
+        String operator) {
+    /// What the outbox takes as a payload.
+    private static final int MAX_MESSAGE_BYTES = 900_000;
+
+    /// By the rules of a listener.
+    Object read(PayloadReader payloads, Class<?> as) {
+        var payload = Objects.toString(message, "{}").getBytes(StandardCharsets.UTF_8);
+        if (payload.length > MAX_MESSAGE_BYTES) {
+            throw new Refusal(
+                    HttpStatus.BAD_REQUEST, "message", "must have at most %s bytes".formatted(MAX_MESSAGE_BYTES), null);
+        }
+        try {
+            return payloads.read(new Envelope("", type, "", "", Instant.EPOCH, "", "", "", "", payload, "", 0, 0), as);
+        } catch (UndecodableMessageException e) {
+            throw new Refusal(HttpStatus.BAD_REQUEST, "message", "does not fit its type: " + e.getMessage(), null);
+        }
+    }
+
+    /// Keeps the JSON as text, because a map or a tree would round its decimals.
+    static final class Verbatim extends ValueDeserializer<Object> {
+        @Override
+        public Object deserialize(JsonParser parser, DeserializationContext context) {
+            var text = new StringWriter();
+            try (var generator = JsonMapper.shared().createGenerator(text)) {
+                generator.copyCurrentStructureExact(parser);
+            }
+            return text.toString();
+        }
+    }
+}
