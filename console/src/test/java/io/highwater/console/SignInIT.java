@@ -71,7 +71,7 @@ class SignInIT {
                 "--highwater.bootstrap-servers=127.0.0.1:" + noBroker.getLocalPort(),
                 "--highwater.console.inventory-service=" + url + "/inventory",
                 "--highwater.console.payment-service=",
-                "--highwater.console.saga-orchestrator=",
+                "--highwater.console.saga-orchestrator=" + url + "/orchestrator",
                 "--highwater.console.notification-service=",
                 "--highwater.console.notification-dead-letter-worker=",
                 "--highwater.console.order-insights=",
@@ -158,6 +158,35 @@ class SignInIT {
                 .satisfiesExactly(
                         first -> assertThat(first).contains("olga", "maintenance", "STARTED"),
                         second -> assertThat(second).contains("olga", "maintenance", "UNKNOWN"));
+    }
+
+    @Test
+    void anOperatorReadsTheDataOfASagaAndSendsItASignal() throws Exception {
+        String bearer = "Bearer " + token("olga", "operator");
+        String saga = "/sagas/00000000-0000-7000-8000-000000000001";
+        String waiting = """
+            {"sagaId": "00000000-0000-7000-8000-000000000001", "orderId": "00000000-0000-7000-8000-000000000002",
+             "type": "order", "state": "WAITING", "awaiting": {"step": "grant", "attempt": 1}, "signals": ["Granted.v1"]}
+            """;
+        others.createContext("/orchestrator" + saga, call -> answer(call, 200, waiting));
+        others.createContext(
+                "/orchestrator" + saga + "/data", call -> answer(call, 200, "{\"data\": {\"<ü>\": 19.90}}"));
+        others.createContext("/orchestrator" + saga + "/signal", call -> {
+            calls.add(call.getRequestHeaders().getFirst("Authorization")
+                    + new String(call.getRequestBody().readAllBytes(), UTF_8));
+            answer(call, 200, waiting);
+        });
+        String signal = "/attention" + saga + "/signal";
+
+        var data = send(request(saga + "/data").header("Authorization", bearer));
+        var form = send(request(signal).header("Authorization", bearer));
+        var sent = send(post(signal, "type=Granted.v1&reason=phone&message={\"sum\":0.10}")
+                .header("Authorization", bearer));
+
+        assertThat(data.body()).contains("&lt;ü&gt;", "19.90", signal);
+        assertThat(form.body()).contains("<option>Granted.v1");
+        assertThat(sent.statusCode()).isEqualTo(303);
+        assertThat(calls.poll()).contains(bearer, "Granted.v1", "phone", "\"message\":{\"sum\":0.10}");
     }
 
     @Test

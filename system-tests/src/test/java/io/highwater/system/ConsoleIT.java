@@ -153,6 +153,9 @@ class ConsoleIT {
         }
         assertThat(page.locator("#status")).hasText("rejected");
         assertThat(page.locator(".steps li").last()).containsText("will not run");
+
+        page.locator("#details a[href$=data]").click();
+        assertThat(page.locator("main > .dialog pre")).containsText("\"book\"");
     }
 
     @Test

@@ -32,6 +32,8 @@ final class UndescribedRoutes {
                 POST /attention/dead-letters | topic! place reason! | | 303 404
                 GET /attention/notifications | orderId | | 200 409
                 POST /attention/sagas/{id}/suspend | id:uuid step! reason! | | 303
+                POST /attention/sagas/{id}/signal | id:uuid type! message reason! | | 303 400
+                GET /sagas/{id}/data | id:uuid | | 200
                 GET /cluster/brokers/{id} | id:integer | | 200
                 GET /cluster/groups | q page:integer | | 200
                 GET /cluster/group | name! page:integer | | 200 404

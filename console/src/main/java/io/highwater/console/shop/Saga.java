@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param awaiting absent when it has ended
 /// @param wakeAt   when it acts by itself; absent while it only waits for others
 /// @param detail   why it compensates, or ""
+/// @param signals  the types of the messages that its waits take; absent when there are none
 public record Saga(
         UUID sagaId,
         String type,
@@ -24,7 +25,8 @@ public record Saga(
         String traceId,
         @Nullable Awaiting awaiting,
         List<Step> steps,
-        List<Entry> timeline) {
+        List<Entry> timeline,
+        @Nullable List<String> signals) {
     public static final List<String> STATES =
             List.of("RUNNING", "WAITING", "COMPENSATING", "SUSPENDED", "NEEDS_OPERATOR", "COMPLETED", "REJECTED");
 
@@ -90,6 +92,10 @@ public record Saga(
         return wakeAt == null || !actsByItself
                 ? null
                 : Instant.now().until(wakeAt).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    public boolean takesSignals() {
+        return signals != null && !signals.isEmpty();
     }
 
     public boolean isSuspended() {

@@ -1,6 +1,7 @@
 package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
+import io.highwater.console.reading.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,12 +17,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The saga orchestrator.
 @Component
 public final class Sagas {
     private static final int MOST = 10;
     private static final int PAGE = 20;
+    private static final JsonMapper EXACT = JsonMapper.builder()
+            .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
     private final Api api;
 
@@ -35,6 +43,12 @@ public final class Sagas {
 
         @GetExchange
         Page find(Operator operator, @RequestParam Map<String, ?> filter, @RequestParam int limit);
+
+        @GetExchange("/{id}/data")
+        byte[] data(Operator operator, @PathVariable UUID id);
+
+        @PostExchange("/{id}/signal")
+        Saga signal(Operator operator, @PathVariable UUID id, @RequestBody Signal signal);
 
         @PostExchange("/{id}/{action}")
         Saga act(Operator operator, @PathVariable UUID id, @PathVariable String action, @RequestBody Decision decision);
@@ -50,6 +64,8 @@ public final class Sagas {
             UUID sagaId, String type, UUID orderId, String state, String step, String reason, Instant startedAt) {}
 
     record Decision(String operator, String reason, String step) {}
+
+    record Signal(String operator, String reason, String type, JsonNode message) {}
 
     Sagas(Api api) {
         this.api = api;
@@ -91,6 +107,24 @@ public final class Sagas {
     /// @param step that the operator saw. The action is refused if the saga has moved on meanwhile
     public Saga act(Operator operator, UUID id, String action, String step, String reason) {
         return api.act(operator, id, action, new Decision(operator.name(), reason, step));
+    }
+
+    /// As indented JSON.
+    public String data(Operator operator, UUID id) {
+        return EXACT.readTree(api.data(operator, id)).path("data").toPrettyString();
+    }
+
+    /// @param message JSON; blank for a message without fields
+    public Saga signal(Operator operator, UUID id, String type, String message, String reason) {
+        return api.signal(operator, id, new Signal(operator.name(), reason, type, parse(message)));
+    }
+
+    private static JsonNode parse(String message) {
+        try {
+            return EXACT.readTree(message.isBlank() ? "{}" : message);
+        } catch (JacksonException e) {
+            throw ProblemException.invalid("The message is not JSON: " + e.getOriginalMessage());
+        }
     }
 
     private Found find(Operator operator, Map<String, ?> filter) {

@@ -17,7 +17,7 @@ import org.springframework.web.servlet.ModelAndView;
 
 /// Asks for a reason, then acts on a saga. The orchestrator decides whether the action is possible.
 @Controller
-@RequestMapping("/attention/sagas/{id}/{path}")
+@RequestMapping("/attention/sagas/{id}")
 final class SagaActionController {
     private final Sagas sagas;
     private final Audit audit;
@@ -27,7 +27,7 @@ final class SagaActionController {
         this.audit = audit;
     }
 
-    @GetMapping
+    @GetMapping("/{path}")
     ModelAndView ask(Operator operator, @PathVariable UUID id, @PathVariable String path) {
         var action = SagaAction.at(path);
         var others =
@@ -36,7 +36,29 @@ final class SagaActionController {
                 "attention/saga", Map.of("action", action, "others", others, "saga", sagas.get(operator, id)));
     }
 
-    @PostMapping
+    @GetMapping("/signal")
+    ModelAndView askForSignal(Operator operator, @PathVariable UUID id) {
+        return new ModelAndView("attention/signal", Map.of("saga", sagas.get(operator, id)));
+    }
+
+    /// The audit has the type of the message, but not its content, which may be personal data.
+    @PostMapping("/signal")
+    String signal(
+            Operator operator,
+            @PathVariable UUID id,
+            @RequestParam String type,
+            @RequestParam(defaultValue = "") String message,
+            @RequestParam String reason) {
+        var why = new Reason(reason);
+        Saga saga = audit.call(
+                operator,
+                "Signal: %s to saga %s".formatted(type, id),
+                why,
+                () -> sagas.signal(operator, id, type, message, why.text()));
+        return "redirect:/orders/" + saga.orderId();
+    }
+
+    @PostMapping("/{path}")
     String act(
             Operator operator,
             @PathVariable UUID id,

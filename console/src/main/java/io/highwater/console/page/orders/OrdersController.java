@@ -11,8 +11,10 @@ import io.highwater.console.shop.Sagas;
 import io.highwater.console.web.Choice;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -59,6 +61,12 @@ final class OrdersController {
                         Choice.among(Order.STATUSES, status),
                         "found",
                         found));
+    }
+
+    @GetMapping("/sagas/{id}/data")
+    ModelAndView sagaData(Operator operator, @PathVariable UUID id) {
+        return new ModelAndView(
+                "orders/saga-data", Map.of("saga", sagas.get(operator, id), "data", sagas.data(operator, id)));
     }
 
     @GetMapping("/sagas")
