@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// The definitions of an application, by type and version.
 final class Definitions {
@@ -129,20 +130,24 @@ final class Definitions {
                     .classOf(reply.type())
                     .orElseThrow(() -> new StrandedException(
                             saga, "which no longer reads %s: restore that reply".formatted(reply.type())));
-            replies.put(step, read(saga, new ExactData(reply.json()), new DataCodec<>(json, type)));
+            replies.put(step, read(saga, type, () -> new DataCodec<>(json, type).readMessage(reply.json())));
         });
-        return new Saga<>(saga.id(), saga.businessKey(), read(saga, saga.fullData(), codec(definition)), replies);
+        return new Saga<>(
+                saga.id(),
+                saga.businessKey(),
+                read(saga, definition.dataType(), () -> codec(definition).read(saga.fullData())),
+                replies);
     }
 
-    private <T> T read(StoredSaga saga, ExactData stored, DataCodec<T> codec) {
+    private <T> T read(StoredSaga saga, Class<?> type, Supplier<T> reading) {
         try {
-            return codec.read(stored);
+            return reading.get();
         } catch (IllegalArgumentException e) {
             var stranded = new StrandedException(
                     saga,
                     "whose class %s cannot read the data of saga %s (%s): migrate the data, or restore the class and give the new one to version %s"
                             .formatted(
-                                    codec.type().getSimpleName(),
+                                    type.getSimpleName(),
                                     saga.id(),
                                     LogText.of(e.getMessage()),
                                     newest(saga.type()).version() + 1));

@@ -70,7 +70,7 @@ final class LocalAttempt implements TransactionSynchronization {
 
     /// Whether it has ignored the interrupt for as long again as its limit.
     synchronized boolean isStuck() {
-        return !returned && timeout != null && elapsed().dividedBy(2).compareTo(timeout) >= 0;
+        return !completed && timeout != null && elapsed().dividedBy(2).compareTo(timeout) >= 0;
     }
 
     synchronized Optional<Throwable> unnotedFailure() {
@@ -88,9 +88,9 @@ final class LocalAttempt implements TransactionSynchronization {
         return returned && unnotedFailure().isEmpty();
     }
 
-    /// The connection goes back to the pool next.
+    /// A commit must not be cut off, and then the connection goes back to the pool.
     @Override
-    public synchronized void afterCompletion(int status) {
+    public synchronized void beforeCompletion() {
         completed = true;
         Thread.interrupted(); // The thread has yet to note a failure.
     }

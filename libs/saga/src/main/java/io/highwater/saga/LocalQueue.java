@@ -1,10 +1,11 @@
 package io.highwater.saga;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -15,8 +16,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/// The threads of local steps. Steps take turns, and none gets more than half of the threads, so one that hangs does
-/// not stop the others. What does not fit in here, or is here at a stop, is due in the database, where [DueSagas]
+/// The threads of local steps. Steps take turns, and half of the threads are kept for code that has none, so
+/// code that hangs does not stop the rest.
+///
+/// What does not fit in here, or is here at a stop, is due in the database, where [DueSagas]
 /// finds it. Its executor is no bean, which would displace Spring Boot's.
 ///
 /// Thread-safety: any thread.
@@ -48,10 +51,6 @@ final class LocalQueue implements SmartLifecycle {
         executor.setAwaitTerminationSeconds(SECONDS_TO_FINISH);
     }
 
-    int threadsPerCode() {
-        return Math.max(1, threads / 2);
-    }
-
     synchronized void add(UUID sagaId, LocalCode code) {
         var sagas = waiting.computeIfAbsent(code, key -> new LinkedHashSet<>());
         if (sagas.size() < CAPACITY_PER_CODE) {
@@ -60,17 +59,19 @@ final class LocalQueue implements SmartLifecycle {
         dispatch();
     }
 
-    /// Removes the sagas that wait for a thread for this code.
-    synchronized Set<UUID> drain(LocalCode code) {
-        var sagas = waiting.remove(code);
-        return sagas == null ? Set.of() : sagas;
+    /// Removes the sagas that get no thread while these attempts keep theirs.
+    synchronized Map<LocalCode, Set<UUID>> drainBlockedBy(List<LocalCode> stuck) {
+        var blocked = new HashMap<LocalCode, Set<UUID>>(waiting);
+        blocked.keySet().removeIf(code -> hasThreadFor(code, stuck));
+        blocked.keySet().forEach(waiting::remove);
+        return blocked;
     }
 
     private void dispatch() {
         for (var entry : new LinkedHashMap<>(waiting).entrySet()) {
             var code = entry.getKey();
             var sagas = entry.getValue();
-            while (running && !sagas.isEmpty() && hasThreadFor(code)) {
+            while (running && !sagas.isEmpty() && hasThreadFor(code, active)) {
                 var sagaId = sagas.removeFirst();
                 waiting.putLast(code, sagas);
                 active.add(code);
@@ -79,8 +80,8 @@ final class LocalQueue implements SmartLifecycle {
         }
     }
 
-    private boolean hasThreadFor(LocalCode code) {
-        return active.size() < threads && Collections.frequency(active, code) < threadsPerCode();
+    private boolean hasThreadFor(LocalCode code, List<LocalCode> taken) {
+        return taken.size() < (taken.contains(code) ? threads / 2 : threads);
     }
 
     private void run(UUID sagaId, LocalCode code) {

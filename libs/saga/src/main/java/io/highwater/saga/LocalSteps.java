@@ -66,6 +66,7 @@ final class LocalSteps {
             transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
                 begun.add(begin(saga));
                 turns.running(saga).dueCode().ifPresent(due -> store(saga, due.get()));
+                transaction.flush(); // JPA is to write within the timeout.
             }));
         } catch (RuntimeException | Error e) {
             if (begun.isEmpty()) {

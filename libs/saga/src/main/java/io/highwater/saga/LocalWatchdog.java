@@ -3,7 +3,6 @@ package io.highwater.saga;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /// Enforces the timeouts of local steps, and names those that hang.
 ///
@@ -11,15 +10,24 @@ import java.util.stream.Collectors;
 record LocalWatchdog(LocalSteps steps, LocalQueue queue) {
     static final Duration INTERVAL = Duration.ofMillis(100);
 
-    /// Uses the database only after a failure.
-    void check() {
+    /// Needs no connection of the pool, and runs no code of the application.
+    void abortOverdue() {
+        steps.attempts().forEach(LocalAttempt::check);
+    }
+
+    /// Java cannot stop a thread. So this notes its failure for it, and fails the attempts that would wait for it.
+    void noteFailures() {
         var attempts = steps.attempts();
-        attempts.forEach(LocalAttempt::check);
         attempts.forEach(steps::noteFailure);
-        attempts.stream()
+        var stuck = attempts.stream()
                 .filter(LocalAttempt::isStuck)
-                .collect(Collectors.groupingBy(attempt -> LocalCode.of(attempt.saga()), Collectors.counting()))
-                .forEach(this::refuseIfNoThreadIsLeft);
+                .map(attempt -> LocalCode.of(attempt.saga()))
+                .toList();
+        queue.drainBlockedBy(stuck)
+                .forEach((code, sagas) -> sagas.forEach(sagaId -> steps.refuse(
+                        sagaId,
+                        code,
+                        new TimeoutException("has no thread, because earlier attempts ignore their timeout"))));
     }
 
     /// For health.
@@ -28,13 +36,5 @@ record LocalWatchdog(LocalSteps steps, LocalQueue queue) {
                 .filter(LocalAttempt::isSlow)
                 .map(LocalAttempt::toString)
                 .toList();
-    }
-
-    /// Java cannot stop a thread. Without this, a step with a timeout could wait for one without end.
-    private void refuseIfNoThreadIsLeft(LocalCode code, long stuck) {
-        if (stuck >= queue.threadsPerCode()) {
-            var reason = new TimeoutException("has no thread, because earlier attempts ignore their timeout");
-            queue.drain(code).forEach(sagaId -> steps.refuse(sagaId, code, reason));
-        }
     }
 }

@@ -62,7 +62,7 @@ final class Redelivery {
         transactions.executeWithoutResult(transaction -> parked.resumeDue(now));
         var deliverable = parked.deliverable(
                 definitions.versions(), definitions.vocabulary().routes(), now, MAX_PER_RUN);
-        deliverable.forEach(this::deliver);
+        deliverable.forEach(next -> deliver(next, deliverable.size() == MAX_PER_RUN, now));
         int dropped = transactions.execute(transaction -> parked.deleteUnclaimed(now.minus(keepEarly)));
         if (dropped > 0) {
             LOG.info("dropped {} parked inputs that no saga has claimed", dropped);
@@ -80,7 +80,8 @@ final class Redelivery {
         return waitingFor;
     }
 
-    private void deliver(ParkedInputs.Deliverable next) {
+    /// @param isCrowded then the inputs of a saga whose code hangs must make room
+    private void deliver(ParkedInputs.Deliverable next, boolean isCrowded, Instant now) {
         try {
             transactions.executeWithoutResult(transaction -> {
                 if (next.sagaId() == null) {
@@ -90,6 +91,8 @@ final class Redelivery {
                     store.lock(next.sagaId())
                             .ifPresent(saga ->
                                     trace.goOn(saga, "saga parked input", () -> mailbox.catchUp(saga, next.number())));
+                } else if (isCrowded) {
+                    parked.putOff(next.number(), null, now);
                 }
             });
         } catch (RuntimeException | Error e) { // In an outage this throws too.

@@ -202,7 +202,12 @@ public final class SagaAutoConfiguration {
 
     @Bean
     Repeated highwaterSagaLocalTimeouts(LocalWatchdog watchdog) {
-        return new Repeated("saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::check);
+        return new Repeated("saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::abortOverdue);
+    }
+
+    @Bean
+    Repeated highwaterSagaLocalFailures(LocalWatchdog watchdog) {
+        return new Repeated("saga-local-failures", LocalWatchdog.INTERVAL, watchdog::noteFailures);
     }
 
     @Bean

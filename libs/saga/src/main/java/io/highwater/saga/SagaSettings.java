@@ -27,8 +27,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///                        before it.
 /// @param keepEarly       How long a reply or a cancellation is kept whose saga has not started.
 /// @param strictData      Whether each warning about the data of a saga is an error.
-/// @param localThreads    How many local steps run at once, each with a connection to the database. One step gets at
-///                        most half of the threads.
+/// @param localThreads    How many local steps run at once, each with a connection to the database. Half of the
+///                        threads are kept for steps that have none.
 @ConfigurationProperties("highwater.saga")
 public record SagaSettings(
         @Nullable String group,

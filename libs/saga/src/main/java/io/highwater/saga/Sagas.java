@@ -87,9 +87,15 @@ public final class Sagas {
     /// @return the state after that; empty when there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
-        return inTransaction(() -> parkIfHanging(address, () -> ParkedInput.cancellation(address, reason))
-                .or(() -> mailbox.open(address)
-                        .map(saga -> mailbox.cancel(saga, reason).state())));
+        return inTransaction(() -> {
+            var hanging = hanging(address);
+            if (hanging.isPresent()) {
+                mailbox.park(ParkedInput.cancellation(address, reason));
+                return hanging.map(StoredSaga::state);
+            }
+            return mailbox.open(address)
+                    .map(saga -> mailbox.cancel(saga, reason).state());
+        });
     }
 
     /// Gives a saga a message that one of its [waits][io.highwater.saga.engine.Wait] takes. It is kept if the wait has
@@ -102,17 +108,20 @@ public final class Sagas {
             throw new IllegalArgumentException("no saga of the type %s waits for a %s"
                     .formatted(type, message.getClass().getName()));
         }
-        var event = new Replied(message, Replied.UNSTATED);
-        var address = Address.of(type, businessKey);
+        return isBusinessKey(businessKey) && inTransaction(() -> signal(Address.of(type, businessKey), message));
+    }
+
+    private boolean signal(Address address, Object message) {
         Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
-        return isBusinessKey(businessKey)
-                && inTransaction(() ->
-                        parkIfHanging(address, () -> toPark.apply(address)).isPresent()
-                                || mailbox.open(address)
-                                        .map(saga -> mailbox.deliver(saga, event, toPark))
-                                        .filter(moved -> moved.timeline().stream()
-                                                .noneMatch(it -> it.what() == What.ANSWER_IGNORED))
-                                        .isPresent());
+        var hanging = hanging(address);
+        if (hanging.isPresent()) {
+            return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
+                    && mailbox.park(toPark.apply(address));
+        }
+        return mailbox.open(address)
+                .map(saga -> mailbox.deliver(saga, new Replied(message, Replied.UNSTATED), toPark))
+                .filter(moved -> moved.timeline().stream().noneMatch(it -> it.what() == What.ANSWER_IGNORED))
+                .isPresent();
     }
 
     /// A signal from an operator, whom the timeline names. It is refused if no wait of the saga takes it any more, or
@@ -135,7 +144,7 @@ public final class Sagas {
     }
 
     private Optional<Decision> operate(UUID sagaId, String action, Function<Turns.Running<?>, Decision> operation) {
-        return inTransaction(() -> mailbox.inLocalCode(Address.of(sagaId), DueSagas.USUAL_DELAY)
+        return inTransaction(() -> hanging(Address.of(sagaId))
                 .<Decision>map(saga -> new Decision.Refused(LocalCode.of(saga) + " is still running"))
                 .or(() -> mailbox.open(Address.of(sagaId))
                         .map(saga -> mailbox.notingFailure(saga, action, () -> {
@@ -172,10 +181,8 @@ public final class Sagas {
     }
 
     /// Short code is waited for, so that the caller learns the result.
-    private Optional<SagaState> parkIfHanging(Address address, Supplier<ParkedInput> input) {
-        var saga = mailbox.inLocalCode(address, DueSagas.USUAL_DELAY);
-        saga.ifPresent(it -> mailbox.park(input.get()));
-        return saga.map(StoredSaga::state);
+    private Optional<StoredSaga> hanging(Address address) {
+        return mailbox.inLocalCode(address, DueSagas.USUAL_DELAY);
     }
 
     private UUID startAgain(String type, String businessKey) {

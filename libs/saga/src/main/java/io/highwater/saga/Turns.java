@@ -12,6 +12,7 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.store.ExactData;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
@@ -68,7 +69,7 @@ final class Turns {
                 moved.state().startedAt(),
                 Map.of(),
                 false,
-                codec.fitsJsonb(encoded.stored()) ? null : encoded.stored());
+                codec.fitsJsonb(encoded.stored()) ? ExactData.IN_COLUMN : encoded.stored());
         if (!store.add(stored)) {
             return Optional.empty();
         }
@@ -114,7 +115,7 @@ final class Turns {
             changed.replies().forEach((step, reply) -> replies.computeIfAbsent(step, key -> definitions.write(reply)));
             var codec = definitions.codec(definitions.toRun(before));
             var data = codec.update(before.fullData(), changed.data());
-            after = after.with(data.json(), codec.fitsJsonb(data) ? null : data, replies);
+            after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, replies);
         }
         store.move(before, after);
         release(after, moved);

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,6 +146,28 @@ class FailingCodeIT extends BareApplication {
                     assertThat(saga(app, id).state().status()).isEqualTo(SagaStatus.COMPLETED);
                     assertThat(health(app)).startsWith("UP");
                 });
+    }
+
+    @Test
+    void aStepThatFailedToBeginIsHeldForAnEarlierReleaseAndKeepsItsCondition() {
+        var asked = new AtomicInteger();
+        var visa = definition("trip")
+                .timing(TripSaga.TIMING)
+                .step(TripSaga.approval())
+                .step(TripSaga.pay().onlyIf(_ -> 1 / asked.getAndIncrement() < 0));
+        application(visa.build()).run(app -> {
+            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            reply(app, id, new Approved("boss"));
+            assertThat(saga(app, id).state().status()).isEqualTo(SagaStatus.RUNNING);
+
+            JDBC.sql("UPDATE saga_instance SET state = state #- '{awaiting,notBegun}'")
+                    .update();
+            assertThat(saga(app, id).state().status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
+            app.getBean(Sagas.class).operate(id, new Operation(Action.RETRY, "olga", "upgraded"));
+
+            assertThat(saga(app, id).state().status()).isEqualTo(SagaStatus.COMPLETED);
+            assertThat(sent(id)).isEmpty();
+        });
     }
 
     record AtTheEnd(Runnable code) {

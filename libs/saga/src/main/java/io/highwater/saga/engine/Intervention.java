@@ -4,6 +4,7 @@ import io.highwater.saga.engine.Decision.Refused;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// What an operator may do with a saga that has not ended.
@@ -60,7 +61,8 @@ final class Intervention<D> {
             return new Refused("%s waits until %s: there is nothing to repeat".formatted(wait.step(), wait.dueAt()));
         }
         meant.forEach(awaited -> draft.note(What.OPERATOR_RETRIED, awaited.step(), operation));
-        goOn(meant);
+        // Without a suspension, a step is held only if it has failed to begin and an earlier release has stored it.
+        goOn(meant, awaited -> awaited.isHeld() || draft.failedToBegin(awaited));
         return draft.moved();
     }
 
@@ -116,13 +118,13 @@ final class Intervention<D> {
         }
         draft.setSuspended(false);
         draft.note(What.RESUMED, "", operation);
-        goOn(draft.awaited());
+        goOn(draft.awaited(), draft::failedToBegin);
         return draft.moved();
     }
 
     /// A person wants it to go on: it gets all its patience and its whole deadline again.
-    private void goOn(List<Awaiting> meant) {
-        var notBegun = meant.stream().filter(draft::failedToBegin).toList();
+    private void goOn(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
+        var notBegun = meant.stream().filter(failedToBegin).toList();
         meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
             draft.restartDeadline(draft.now());
             if (!notBegun.contains(awaited)) {

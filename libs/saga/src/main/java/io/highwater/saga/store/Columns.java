@@ -40,7 +40,7 @@ final class Columns {
                 instant(row, "updated_at"),
                 Objects.requireNonNullElse(state.replies(), Map.of()),
                 hasParked,
-                exact != null && exact.matches(data) ? exact : null);
+                exact == null ? null : exact.of(data));
     }
 
     static Instant instant(ResultSet row, String column) throws SQLException {

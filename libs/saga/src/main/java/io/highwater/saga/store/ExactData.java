@@ -9,13 +9,17 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param json  as it was written
 /// @param types by JSON pointer, the classes of values in fields that declare none: a `Long` in a `Map<String, Object>`
-public record ExactData(String json, Map<String, String> types) {
+/// @param isLegacy whether the application's mapper has written it, as releases up to `a98b8572` do
+public record ExactData(String json, Map<String, String> types, boolean isLegacy) {
+    /// For [StoredSaga#exactData]: the column says it all.
+    public static final ExactData IN_COLUMN = new ExactData("");
+
     public ExactData {
         types = Map.copyOf(types);
     }
 
     public ExactData(String json) {
-        this(json, Map.of());
+        this(json, Map.of(), false);
     }
 
     /// False when the column was changed by hand. Then the column counts.

@@ -127,14 +127,15 @@ public final class ParkedInputs {
                 .list();
     }
 
-    /// Puts off one whose delivery has failed: for as long as it has waited, from a second to five minutes.
+    /// Puts off one whose delivery has failed: for as long as it has waited, from a second to five minutes. Does
+    /// nothing if another transaction is delivering it.
     ///
     /// @param failure null when the input is not at fault; then later ones do not pass it
     public void putOff(long number, @Nullable String failure, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_input SET failure = left(:failure, 500),
                 retry_at = :now + least(greatest(:now - parked_at, interval '1 second'), interval '5 minutes')
-            WHERE n = :n\
+            WHERE n = (SELECT n FROM saga_input WHERE n = :n FOR UPDATE SKIP LOCKED)\
             """))
                 .param("n", number)
                 .param("failure", failure == null ? null : Columns.text(failure), Types.VARCHAR)

@@ -193,12 +193,14 @@ public final class SagaStore {
         timelines.add(entries.stream().map(entry -> new Line(sagaId, entry)).toList());
     }
 
-    /// Adds to the timeline of a saga that may not exist, unless that ends with the same text. Needs no lock.
+    /// Adds to the timeline of a saga that may not exist, unless only entries of this kind have followed the same
+    /// text. Needs no lock.
     public void noteOnce(UUID sagaId, TimelineEntry entry) {
         jdbc.sql(tables.in("""
             INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
             SELECT saga_id, :at, :what, :actor, :step, :detail FROM saga_instance WHERE saga_id = :id
-                AND :detail IS DISTINCT FROM (SELECT detail FROM saga_log WHERE saga_id = :id ORDER BY n DESC LIMIT 1)\
+                AND NOT EXISTS (SELECT FROM saga_log WHERE saga_id = :id AND detail = :detail
+                    AND n > ALL (SELECT n FROM saga_log WHERE saga_id = :id AND what <> :what))\
             """))
                 .param("id", sagaId)
                 .param("at", Columns.time(entry.at()))

@@ -6,9 +6,12 @@ import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.StepStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param hold      `NONE`, `SUSPENDED` or `NEEDS_OPERATOR`
 /// @param wakeAt    the earliest time at which a command is due
 /// @param replies   absent when there are none
-/// @param exactData absent when the column `data` says it all
+/// @param exactData empty when the column `data` says it all; absent when an earlier release has written the saga
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StateJson(
         List<StepState> steps,
@@ -32,23 +35,47 @@ record StateJson(
         Instant expiresAt,
         @Nullable Instant wakeAt,
         @Nullable Map<String, StoredSaga.Reply> replies,
-        @Nullable ExactData exactData) {
+        @Nullable Exact exactData) {
     /// Not the application's, whose settings may change.
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /// @param dueAt a single one is due at `wakeAt`, if there is one
+    /// @param dueAt    a single one is due at `wakeAt`, if there is one
+    /// @param notBegun the real values of a step that has failed to begin. Earlier releases would take
+    /// it for begun,
+    ///                 and end its wait or skip its condition. They see a held step instead, and call an operator
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Awaited(
-            Leg leg, String step, int attempt, @Nullable Instant dueAt) {
+            Leg leg,
+            String step,
+            int attempt,
+            @Nullable Instant dueAt,
+            @Nullable Awaiting notBegun) {
+        static Awaited of(Awaiting it, SagaState state) {
+            return it.attempt() > 0 && state.steps().contains(new StepState(it.step(), StepStatus.PENDING))
+                    ? new Awaited(it.leg(), it.step(), 0, null, it)
+                    : new Awaited(it.leg(), it.step(), it.attempt(), it.dueAt(), null);
+        }
+
         Awaiting dueAt(@Nullable Instant time) {
-            return new Awaiting(leg, step, attempt, time);
+            return notBegun == null ? new Awaiting(leg, step, attempt, time) : notBegun;
+        }
+    }
+
+    /// See [ExactData].
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Exact(@Nullable String json, @Nullable Map<String, String> types) {
+        ExactData of(String column) {
+            return Optional.ofNullable(json)
+                    .map(text -> new ExactData(text, Objects.requireNonNullElse(types, Map.of()), false))
+                    .filter(exact -> exact.matches(column))
+                    .orElse(ExactData.IN_COLUMN);
         }
     }
 
     static String write(StoredSaga saga) {
         var state = saga.state();
         var awaited = state.awaitingByUrgency().stream()
-                .map(it -> new Awaited(it.leg(), it.step(), it.attempt(), it.dueAt()))
+                .map(it -> Awaited.of(it, state))
                 .toList();
         var hold = switch (state.status()) {
             case SUSPENDED, NEEDS_OPERATOR -> state.status().name();
@@ -64,9 +91,13 @@ record StateJson(
                         Columns.text(state.failure().detail())),
                 state.startedAt(),
                 state.expiresAt(),
-                state.wakeUp().orElse(null),
+                awaited.size() == 1 && awaited.getFirst().notBegun() != null
+                        ? null
+                        : state.wakeUp().orElse(null),
                 saga.replies().isEmpty() ? null : saga.replies(),
-                saga.exactData()));
+                Optional.ofNullable(saga.exactData())
+                        .map(it -> new Exact(it.json(), it.types()))
+                        .orElse(null)));
     }
 
     static StateJson read(String column) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param traceparent trace in which it started; empty when it was not traced
 /// @param replies     see [io.highwater.saga.engine.Saga#replies]
 /// @param hasParked   whether parked inputs may wait for it, as of its lock; false when it was only read
-/// @param exactData   null when `data` says it all
+/// @param exactData   null when the data is [legacy][ExactData#isLegacy]
 public record StoredSaga(
         UUID id,
         String type,
@@ -67,7 +67,9 @@ public record StoredSaga(
 
     /// What its data is read from.
     public ExactData fullData() {
-        return exactData == null ? new ExactData(data) : exactData;
+        return exactData == null || exactData.equals(ExactData.IN_COLUMN)
+                ? new ExactData(data, Map.of(), exactData == null)
+                : exactData;
     }
 
     public StoredSaga with(SagaState next, Instant now) {

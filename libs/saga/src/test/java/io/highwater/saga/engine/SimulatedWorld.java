@@ -40,6 +40,7 @@ final class SimulatedWorld {
     private Instant now = START;
     private SagaState state;
     private int faultsLeft;
+    private boolean commandsFail;
     private boolean operatorsActed;
     private boolean messagesWereLost;
     private boolean wasCancelled;
@@ -49,7 +50,17 @@ final class SimulatedWorld {
 
     SimulatedWorld(SagaDefinition<Trip> definition, Chooser chooser, int faults) {
         this.definition = definition;
-        this.machine = new SagaMachine<>(definition);
+        this.machine = new SagaMachine<>(definition, new Copier<>() {
+            @Override
+            public Trip copyData(Trip data) {
+                if (commandsFail && faultsLeft > 0 && chooser.choose(3) == 1) {
+                    faultsLeft--;
+                    messagesWereLost = true;
+                    throw new IllegalStateException("the command cannot be built");
+                }
+                return data;
+            }
+        });
         this.chooser = chooser;
         this.participants = new SimulatedParticipants(chooser);
         this.faultsLeft = faults;
@@ -62,7 +73,9 @@ final class SimulatedWorld {
     }
 
     /// Runs until nothing is under way and nothing is due; with `operators`, they meddle as well.
+    /// Then commands also fail to be built, where they are the only functions that get the data.
     void run(boolean operators) {
+        commandsFail = operators && definition.waits().isEmpty();
         for (int events = 0; !network.isEmpty() || state.wakeUp().isPresent(); events++) {
             check(events < MAX_EVENTS, "it becomes quiet");
             if (operators && chooser.choose(12) == 1) {

@@ -1,6 +1,9 @@
 package io.highwater.outbox.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -10,11 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,9 +53,24 @@ record BeanField(
         return fields;
     }
 
-    /// Whether other classes can read it.
+    /// Whether other classes read it as it is. Otherwise it may be the cache of a method.
     boolean isExposed() {
-        return getter != null || !Modifier.isPrivate(field.getModifiers());
+        return getter != null
+                || (!Modifier.isPrivate(field.getModifiers())
+                        && Stream.of(field.getDeclaringClass().getDeclaredMethods())
+                                .allMatch(it -> it.isSynthetic()
+                                        || Modifier.isStatic(it.getModifiers())
+                                        || it.getReturnType() == void.class
+                                        || ReflectionUtils.isObjectMethod(it)));
+    }
+
+    /// Whether an annotation asks for less than a round trip.
+    boolean isDeclaredLossy() {
+        return Stream.<AnnotatedElement>concat(Stream.of(field), Stream.ofNullable(getter))
+                .anyMatch(member -> member.isAnnotationPresent(JsonSerialize.class)
+                        || member.isAnnotationPresent(JsonAnyGetter.class)
+                        || (member.isAnnotationPresent(JsonProperty.class)
+                                && member.getAnnotation(JsonProperty.class).access() != JsonProperty.Access.AUTO));
     }
 
     /// Calls no getter.

@@ -16,6 +16,10 @@ public record Difference(
         @Nullable Object given,
         @Nullable Object copy,
         boolean isLoss) {
+    Difference tolerated() {
+        return new Difference(field, at, given, copy, false);
+    }
+
     /// Without the values, which may be personal data.
     @Override
     public String toString() {

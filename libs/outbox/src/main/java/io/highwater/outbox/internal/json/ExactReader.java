@@ -1,18 +1,28 @@
 package io.highwater.outbox.internal.json;
 
 import io.highwater.outbox.LogText;
+import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
@@ -27,9 +37,16 @@ public final class ExactReader {
     private final JsonMapper withoutFinalFields;
     private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
 
+    /// Until it has met such a class, one reading is enough.
+    private volatile boolean hasMetFinalFields;
+
     public ExactReader(JsonMapper json) {
-        var builder = json.rebuild()
-                .addModule(new SimpleModule("ordered-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+        var builder = json.rebuild();
+        if (json.deserializationConfig()
+                .mapAbstractType(json.constructType(Set.class))
+                .hasRawClass(Set.class)) {
+            builder.addModule(new SimpleModule("ordered-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+        }
         if (!json.deserializationConfig().hasExplicitTimeZone()) {
             builder.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
         }
@@ -37,20 +54,58 @@ public final class ExactReader {
         withFinalFields = withoutFinalFields
                 .rebuild()
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+                .addModule(new SimpleModule("final-fields").setDeserializerModifier(new FinalFieldDetector()))
                 .build();
     }
 
-    /// @param source calls `readValue`, and may be asked twice
+    /// Final fields stay as a constructor has computed them, if the JSON says the same.
+    ///
+    /// @param source calls `readValue`, and may be asked several times
     /// @throws JacksonException when the JSON does not fit the type
-    public <T> T read(Class<T> type, Function<ObjectReader, T> source) {
+    public <T> T read(Class<T> type, Function<ObjectReader, Object> source) {
+        Supplier<T> plain = () -> type.cast(source.apply(withoutFinalFields.readerFor(type)));
+        T filled;
         try {
-            return source.apply(withFinalFields.readerFor(type));
-        } catch (JacksonException e) { // A constructor may compute a final field of a type that Jackson cannot read.
-            var value = source.apply(withoutFinalFields.readerFor(type));
-            if (warnedOf.add(type)) {
-                LOG.warn("{} is read without its final fields: {}", type.getName(), LogText.of(describe(e)));
-            }
+            filled = type.cast(source.apply(withFinalFields.readerFor(type)));
+        } catch (JacksonException e) {
+            var value = plain.get();
+            requireHarmless(e, value, (JsonNode) source.apply(withoutFinalFields.readerFor(JsonNode.class)));
             return value;
+        }
+        return hasMetFinalFields ? plainIfSame(plain, filled) : filled;
+    }
+
+    private <T> T plainIfSame(Supplier<T> plain, T filled) {
+        try {
+            var value = plain.get();
+            return withoutFinalFields.writeValueAsString(value).equals(withoutFinalFields.writeValueAsString(filled))
+                    ? value
+                    : filled;
+        } catch (JacksonException e) { // A getter or a constructor needs the final fields.
+            return filled;
+        }
+    }
+
+    /// A final field could not be read. A bad value is an error. A type that Jackson can never read gets a warning,
+    /// because the application has done without that field.
+    private void requireHarmless(JacksonException failure, Object value, JsonNode received) {
+        var field = failure.getPath().stream()
+                .map(JacksonException.Reference::getPropertyName)
+                .filter(Objects::nonNull)
+                .toList();
+        if (failure instanceof InvalidDefinitionException) {
+            if (warnedOf.add(value.getClass())) {
+                LOG.warn(
+                        "{} is read without its final fields: {}",
+                        value.getClass().getName(),
+                        LogText.of(describe(failure)));
+            }
+            return;
+        }
+        var computed = JsonValues.of(JsonValues.parse(withoutFinalFields.writeValueAsString(value)));
+        if (!Objects.equals(
+                computed.byField().get(field), JsonValues.of(received).byField().get(field))) {
+            throw failure;
         }
     }
 
@@ -60,5 +115,18 @@ public final class ExactReader {
                 .map(part -> Objects.requireNonNullElse(part.getPropertyName(), String.valueOf(part.getIndex())))
                 .collect(Collectors.joining("."));
         return field.isEmpty() ? e.getOriginalMessage() : field + ": " + e.getOriginalMessage();
+    }
+
+    private final class FinalFieldDetector extends ValueDeserializerModifier {
+        @Override
+        public List<BeanPropertyDefinition> updateProperties(
+                DeserializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyDefinition> properties) {
+            if (properties.stream()
+                    .anyMatch(it -> it.getMutator() instanceof AnnotatedField field
+                            && Modifier.isFinal(field.getModifiers()))) {
+                hasMetFinalFields = true;
+            }
+            return properties;
+        }
     }
 }

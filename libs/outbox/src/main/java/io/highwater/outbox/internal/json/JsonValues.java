@@ -34,6 +34,10 @@ public record JsonValues(Map<List<String>, Map<Object, Integer>> byField) {
         return values;
     }
 
+    public boolean has(List<String> field) {
+        return byField.containsKey(field);
+    }
+
     /// Empty for a field that is absent or null.
     public Set<Object> at(List<String> field) {
         return byField.getOrDefault(field, Map.of()).keySet();

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -49,6 +50,10 @@ public final class RoundTrip {
         return loader != null
                 && !loader.equals(ClassLoader.getPlatformClassLoader())
                 && !(value instanceof Enum<?> || value instanceof JsonNode);
+    }
+
+    private static boolean hasComparator(Collection<?> elements) {
+        return elements instanceof SortedSet<?> sorted && sorted.comparator() != null;
     }
 
     private static boolean hasEquals(Object value) {
@@ -111,6 +116,9 @@ public final class RoundTrip {
         }
 
         private void elements(Place place, Collection<?> given, Collection<?> copy) {
+            if (hasComparator(given) != hasComparator(copy) || (given instanceof Set<?> && !(copy instanceof Set<?>))) {
+                found.add(new Difference(place.field, place.at, given, copy, false));
+            }
             if (given.size() != copy.size()) {
                 report(place, given, copy, false);
                 return;
@@ -132,6 +140,9 @@ public final class RoundTrip {
         }
 
         private void entries(Place place, Map<?, ?> given, Map<?, ?> copy) {
+            if (hasComparator(given.keySet()) != hasComparator(copy.keySet())) {
+                found.add(new Difference(place.field, place.at, given, copy, false));
+            }
             if (new HashSet<>(given.keySet()).equals(new HashSet<>(copy.keySet()))) {
                 given.forEach((key, value) -> values(place.entry(String.valueOf(key)), value, copy.get(key)));
             } else {
@@ -147,13 +158,20 @@ public final class RoundTrip {
                         copy,
                         copy.getClass().isInstance(given) && !given.getClass().isAnonymousClass());
             } else if (visitedCopies.add(copy)) {
-                for (var field : fields.computeIfAbsent(given.getClass(), type -> BeanField.of(type, json))) {
-                    if (field.jsonName() != null) {
-                        values(place.member(field), field.valueIn(given), field.valueIn(copy));
-                    } else if (!field.isEqualIn(given, copy)) {
-                        unwritten(place.member(field), field, given, copy);
-                    }
-                }
+                fields.computeIfAbsent(given.getClass(), type -> BeanField.of(type, json))
+                        .forEach(field -> member(place.member(field), field, given, copy));
+            }
+        }
+
+        private void member(Place place, BeanField field, Object owner, Object ownerCopy) {
+            int before = found.size();
+            if (field.jsonName() != null) {
+                values(place, field.valueIn(owner), field.valueIn(ownerCopy));
+            } else if (!field.isEqualIn(owner, ownerCopy)) {
+                unwritten(place, field, owner, ownerCopy);
+            }
+            if (found.size() > before && field.isDeclaredLossy()) {
+                found.subList(before, found.size()).replaceAll(Difference::tolerated);
             }
         }
 
@@ -178,7 +196,7 @@ public final class RoundTrip {
         private void report(Place place, @Nullable Object given, @Nullable Object copy, boolean isLoss) {
             var sameJson = JsonValues.of(givenJson.obtain().at(place.at))
                     .equals(JsonValues.of(copyJson.obtain().at(place.at)));
-            found.add(new Difference(place.field, place.at, given, copy, isLoss || !sameJson));
+            found.add(new Difference(place.field, place.at, given, copy, given != null && (isLoss || !sameJson)));
         }
     }
 }

@@ -47,10 +47,6 @@ public final class DataCodec<D> {
     /// @param differences of the copy
     public record Encoded<D>(ExactData stored, D copy, List<Difference> differences) {}
 
-    public Class<D> type() {
-        return type;
-    }
-
     /// Refuses data that would be lost, and warns of data that comes back in another form.
     public Encoded<D> write(Object data) {
         var encoded = encode(data);
@@ -71,7 +67,7 @@ public final class DataCodec<D> {
         return change.removed().isEmpty()
                 ? next
                 : new ExactData(
-                        change.withRemoved(JsonValues.parse(next.json())).toString(), next.types());
+                        change.withRemoved(JsonValues.parse(next.json())).toString(), next.types(), false);
     }
 
     /// As plain JSON, like any message. A difference only gets a warning, since most messages are never read back.
@@ -86,7 +82,10 @@ public final class DataCodec<D> {
     /// Refuses only what Jackson cannot write and read.
     public Encoded<D> encode(Object data) {
         try {
-            return firstThatWorks(() -> encode(data, json.write(data)), () -> encode(data, json.writeDeclared(data)));
+            Supplier<Encoded<D>> declared = () -> encode(data, json.writeDeclared(data));
+            var full = firstThatWorks(() -> encode(data, json.write(data)), declared);
+            var other = full.differences().isEmpty() ? full : firstThatWorks(declared, () -> full);
+            return other.differences().isEmpty() ? other : full;
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
                     "Jackson cannot write and read %s: %s".formatted(type.getSimpleName(), describe(e)), e);
@@ -97,25 +96,34 @@ public final class DataCodec<D> {
     /// renamed, and is refused, as is a fraction that would be cut off. Other values
     /// that the class does not take get a warning.
     public D read(ExactData stored) {
+        return read(stored, true);
+    }
+
+    /// The same with only warnings, because the rules for payloads allow such changes.
+    public D readMessage(String stored) {
+        return read(new ExactData(stored), false);
+    }
+
+    private D read(ExactData stored, boolean refuses) {
         var unknown = new HashSet<String>();
         var data = decode(stored, unknown);
         var change = changeOf(stored, data, unknown);
         var removed = change.removed();
         if (!removed.isEmpty()) {
-            var added = change.added(JsonValues.parse(json.writeSettable(data)));
+            var added = change.added(stored.isLegacy());
             json.report(
                     "%s has no field for a saga's stored %s%s. Name the old field in @JsonAlias or @JsonIgnoreProperties, or use migrateData"
                             .formatted(
                                     type.getSimpleName(),
                                     removed,
                                     added.isEmpty() ? "" : ", and no value for its new " + added),
-                    !added.isEmpty());
+                    refuses && !added.isEmpty());
         }
         var altered = change.altered();
         if (!altered.isEmpty()) {
             json.report(
                     "%s reads a saga's stored %s as another value".formatted(type.getSimpleName(), altered),
-                    change.cutsFractions());
+                    refuses && !change.truncated().isEmpty());
         }
         return data;
     }
@@ -132,7 +140,11 @@ public final class DataCodec<D> {
         }
         var tree = JsonValues.parse(stored.json());
         reverseKeys(tree);
-        return json.write(readAgain(new ExactData(tree.toString()))).equals(stored.json());
+        try {
+            return json.write(readAgain(new ExactData(tree.toString()))).equals(stored.json());
+        } catch (IllegalArgumentException | JacksonException e) { // With @JsonIdentityInfo, the order matters.
+            return false;
+        }
     }
 
     private Encoded<D> encode(Object data, String text) {
@@ -140,7 +152,7 @@ public final class DataCodec<D> {
         var types = TypeHints.of(untyped.differences());
         return types.isEmpty()
                 ? untyped
-                : firstThatWorks(() -> compare(data, new ExactData(text, types)), () -> untyped);
+                : firstThatWorks(() -> compare(data, new ExactData(text, types, false)), () -> untyped);
     }
 
     private Encoded<D> compare(Object data, ExactData stored) {
@@ -168,19 +180,17 @@ public final class DataCodec<D> {
                             false);
                 }
             });
-            return json.read(migrated(tree), type, unknown);
+            var data = stored.isLegacy()
+                    ? json.readLegacy(migrated(tree), type, unknown)
+                    : json.read(migrated(tree), type, unknown);
+            return Objects.requireNonNull(data, "the JSON is null");
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(describe(e), e);
         }
     }
 
     private SchemaChange changeOf(ExactData stored, D data, Set<String> unknown) {
-        try {
-            return new SchemaChange(
-                    migrated(JsonValues.parse(stored.json())), JsonValues.parse(json.write(data)), unknown);
-        } catch (RuntimeException e) {
-            throw new IllegalArgumentException(describe(e), e);
-        }
+        return new SchemaChange(json, migrated(JsonValues.parse(stored.json())), data, unknown);
     }
 
     private JsonNode migrated(JsonNode tree) {

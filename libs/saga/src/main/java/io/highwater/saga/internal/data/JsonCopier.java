@@ -34,6 +34,6 @@ public final class JsonCopier<D> implements Copier<D> {
     /// A listener's class need not write all that it reads. Then the original is better than a copy.
     public static Object copyMessage(SagaJson json, Object message) {
         var encoded = new DataCodec<>(json, message.getClass()).encode(message);
-        return encoded.differences().isEmpty() ? encoded.copy() : message;
+        return encoded.differences().stream().allMatch(it -> it.given() == null) ? encoded.copy() : message;
     }
 }

@@ -6,7 +6,6 @@ import io.highwater.outbox.internal.json.Difference;
 import io.highwater.outbox.internal.json.ExactReader;
 import io.highwater.outbox.internal.json.RoundTrip;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -44,6 +43,7 @@ public final class SagaJson {
     private final JsonMapper allFields;
     private final JsonMapper settableFields;
     private final ExactReader reader;
+    private final ExactReader legacyReader;
     private final RoundTrip roundTrip;
     private final boolean strict;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
@@ -51,8 +51,15 @@ public final class SagaJson {
     /// @param strict whether data is refused in place of a warning
     public SagaJson(JsonMapper application, boolean strict) {
         this.strict = strict;
-        declaredFields = application
+        var tolerant = application
                 .rebuild()
+                // An added primitive is absent, and unknown fields are left to the SchemaChange.
+                .disable(
+                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .addModule(new SimpleModule("unknown-fields").setDeserializerModifier(new ReportUnknown()))
+                .build();
+        declaredFields = tolerant.rebuild()
                 .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(
                         DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS,
@@ -61,11 +68,6 @@ public final class SagaJson {
                         DateTimeFeature.TRUNCATE_TO_MSECS_ON_READ,
                         DateTimeFeature.TRUNCATE_TO_MSECS_ON_WRITE)
                 .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-                // An added primitive is absent, and unknown fields are left to the SchemaChange.
-                .disable(
-                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .addModule(new SimpleModule("unknown-fields").setDeserializerModifier(new ReportUnknown()))
                 .build();
         var builder = declaredFields.rebuild();
         allFields = builder.annotationIntrospector(
@@ -76,6 +78,7 @@ public final class SagaJson {
                 .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS, MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
                 .build();
         reader = new ExactReader(declaredFields);
+        legacyReader = new ExactReader(tolerant);
         roundTrip = new RoundTrip(allFields);
     }
 
@@ -96,7 +99,17 @@ public final class SagaJson {
 
     /// @param unknown gets the names of the fields, at any depth, that were not read
     <T> T read(JsonNode tree, Class<T> type, Set<String> unknown) {
-        var collector = new DeserializationProblemHandler() {
+        return reader.read(type, json -> json.withHandler(collecting(unknown)).readValue(tree));
+    }
+
+    /// The same with the application's time zone, and with a `Double` for each fraction in an `Object`.
+    <T> T readLegacy(JsonNode tree, Class<T> type, Set<String> unknown) {
+        return legacyReader.read(
+                type, json -> json.withHandler(collecting(unknown)).readValue(tree.toString()));
+    }
+
+    private static DeserializationProblemHandler collecting(Set<String> unknown) {
+        return new DeserializationProblemHandler() {
             @Override
             public boolean handleUnknownProperty(
                     DeserializationContext context,
@@ -108,8 +121,6 @@ public final class SagaJson {
                 return false;
             }
         };
-        return Objects.requireNonNull(
-                reader.read(type, json -> json.withHandler(collector).readValue(tree)), "the JSON is null");
     }
 
     public List<Difference> differences(Object given, Object copy) {

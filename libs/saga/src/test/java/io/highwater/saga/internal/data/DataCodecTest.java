@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.highwater.saga.store.ExactData;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +27,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,7 +169,7 @@ class DataCodecTest {
                         new Numbers(decimals, 1e300, 0.1f, Long.MAX_VALUE),
                         new Groups(
                                 new LinkedHashSet<>(List.of("z", "a")),
-                                new TreeMap<>(Map.of(1, "a", 20, "b")).reversed(),
+                                new LinkedHashMap<>(new TreeMap<>(Map.of(1, "a", 20, "b")).reversed()),
                                 List.of()),
                         new Order(new Card(new BigDecimal("1.50")))),
                 untyped.map(value -> new Untyped(Map.of("key", value))));
@@ -273,6 +277,80 @@ class DataCodecTest {
                 .map(value -> codec.fitsJsonb(
                         codec.write(new Untyped(Map.of("key", value))).stored()))
                 .containsExactly(true, false, false, false, false);
+    }
+
+    static class Indexed {
+        public final String name;
+        private final Set<String> index = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        Indexed(String name) {
+            this.name = name;
+            index.add(name);
+        }
+
+        public Set<String> getIndex() {
+            return index;
+        }
+    }
+
+    @Test
+    void aComputedFinalFieldStaysAndABadValueOfAnotherIsRefused() {
+        assertThat(new DataCodec<>(STRICT, Indexed.class)
+                        .write(new Indexed("a"))
+                        .copy()
+                        .getIndex())
+                .isInstanceOf(TreeSet.class);
+        assertThatThrownBy(() -> new DataCodec<>(json, Basket.class).read(stored("{'cents': [1, 'two']}")))
+                .hasMessageContaining("cents.1");
+    }
+
+    record Login(
+            @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+            String password) {}
+
+    @Test
+    void aDeclaredLossAComparatorAndASetInAnObjectGetAWarning(CapturedOutput log) {
+        write(new Login("secret"));
+        write(new Untyped(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)));
+        write(new Untyped(Map.of("tags", Set.of("a"))));
+
+        assertThat(log)
+                .contains("Login.password", "Untyped.values is TreeMap", "values[tags]")
+                .doesNotContain("secret");
+    }
+
+    record Extended(String code, List<String> extras) {
+        public int getExtraCount() {
+            return extras.size();
+        }
+    }
+
+    @Test
+    void aGetterThatThrowsForAnAddedFieldNeitherStrandsNorHidesARename() {
+        var codec = new DataCodec<>(json, Extended.class);
+
+        assertThat(codec.read(stored("{'code': 'A'}")).code()).isEqualTo("A");
+        assertThatThrownBy(() -> codec.read(stored("{'voucher': 'A'}"))).hasMessageContaining("[voucher]");
+        assertThat(codec.readMessage("{\"code\": \"A\", \"gone\": 1}").code()).isEqualTo("A");
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Stay(
+            ZonedDateTime arrival, Object price, @Nullable String note) {}
+
+    @Test
+    void dataOfAnEarlierReleaseIsReadAsThatDid() {
+        var inTokyo = new SagaJson(
+                JsonMapper.builder()
+                        .defaultTimeZone(TimeZone.getTimeZone(TOKYO.getZone()))
+                        .build(),
+                false);
+        var text = stored("{'arrival': '%s', 'price': 19.90, 'gone': 1}".formatted(TOKYO.toOffsetDateTime()))
+                .json();
+
+        assertThat(new DataCodec<>(inTokyo, Stay.class).read(new ExactData(text, Map.of(), true)))
+                .isEqualTo(new Stay(TOKYO, 19.9, null));
     }
 
     private void write(Object data) {

@@ -3,6 +3,7 @@ package io.highwater.outbox.consume.internal.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.postgresql.PGConnection;
+import org.postgresql.core.BaseConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -31,8 +32,10 @@ public record Backend(Connection connection, int pid, int socketTimeoutMs) {
     /// Ends its transaction, from any thread.
     public void abort() {
         try {
-            connection.unwrap(PGConnection.class).cancelQuery();
+            var protocol = connection.unwrap(BaseConnection.class).getQueryExecutor();
+            protocol.sendQueryCancel(); // A pooler passes it on only while the connection is open.
             connection.abort(Runnable::run);
+            protocol.sendQueryCancel(); // The next statement may have begun in between.
         } catch (SQLException e) { // closed already
             LOG.atDebug().setCause(e).log("could not close the connection of a handler");
         }
