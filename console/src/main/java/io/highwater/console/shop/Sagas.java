@@ -122,8 +122,8 @@ public final class Sagas {
     private static JsonNode parse(String message) {
         try {
             return EXACT.readTree(message.isBlank() ? "{}" : message);
-        } catch (JacksonException e) {
-            throw ProblemException.invalid("The message is not JSON: " + e.getOriginalMessage());
+        } catch (JacksonException _) {
+            throw ProblemException.invalid("The message is not JSON. Write it as {\"field\": \"value\"}.");
         }
     }
 

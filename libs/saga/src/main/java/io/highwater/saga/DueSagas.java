@@ -64,8 +64,7 @@ public final class DueSagas {
 
     /// As [#scan], but a deadline waits until the messages that came before it were read, for at most
     /// `highwater.saga.max-deadline-delay`. A saga must not compensate because this application was
-    /// late. Local code
-    /// is left to its own threads.
+    /// late. Local code is left to its own threads.
     public synchronized void scanOnceHeard() {
         try {
             var now = clock.instant();

@@ -14,7 +14,6 @@ import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -69,18 +68,21 @@ final class Mailbox {
         }
     }
 
-    /// The saga, not locked, if local code has been due for so long and holds its lock. Park its input then: a listener
+    /// The saga, not locked, if it is at a local step and another transaction has it. Park its input then: a listener
     /// that waits for that lock holds up the replies and deadlines of all sagas.
-    Optional<StoredSaga> inLocalCode(Address address, Duration atLeast) {
-        if (!hasLocalSteps || !store.canPark()) {
-            return Optional.empty();
-        }
-        return store.lockedByOther(address)
-                .filter(saga -> turns.localStepOf(saga).isPresent())
-                .filter(saga -> saga.state()
-                        .wakeUp()
-                        .filter(due -> !due.plus(atLeast).isAfter(clock.instant()))
-                        .isPresent());
+    Optional<StoredSaga> inLocalCode(Address address) {
+        return hasLocalSteps && store.canPark()
+                ? store.lockedByOther(address)
+                        .filter(saga -> turns.localStepOf(saga).isPresent())
+                : Optional.empty();
+    }
+
+    /// The same after waiting for short code, for a caller who is to learn the result.
+    Optional<StoredSaga> inHangingCode(Address address) {
+        return inLocalCode(address).flatMap(saga -> {
+            store.awaitLock(saga.id(), DueSagas.USUAL_DELAY);
+            return inLocalCode(address);
+        });
     }
 
     /// Locks a saga, and delivers what is parked for it.

@@ -86,8 +86,7 @@ final class Redelivery {
             transactions.executeWithoutResult(transaction -> {
                 if (next.sagaId() == null) {
                     parked.take(next.number()).ifPresent(this::route);
-                } else if (mailbox.inLocalCode(Address.of(next.sagaId()), Duration.ZERO)
-                        .isEmpty()) {
+                } else if (mailbox.inLocalCode(Address.of(next.sagaId())).isEmpty()) {
                     store.lock(next.sagaId())
                             .ifPresent(saga ->
                                     trace.goOn(saga, "saga parked input", () -> mailbox.catchUp(saga, next.number())));

@@ -98,7 +98,7 @@ final class Router {
         var busy = new HashSet<UUID>();
         var missing = new ArrayList<Address>();
         for (var address : addresses) {
-            var inLocalCode = mailbox.inLocalCode(address, Duration.ZERO);
+            var inLocalCode = mailbox.inLocalCode(address);
             inLocalCode.ifPresent(saga -> busy.add(saga.id()));
             inLocalCode
                     .or(() -> mailbox.open(address, received.number()))
@@ -148,7 +148,7 @@ final class Router {
 
     /// @param started a message does not cancel the saga that it starts
     private void cancel(Received received, Address address, String reason, Set<Address> started) {
-        if (mailbox.inLocalCode(address, Duration.ZERO).isPresent()) {
+        if (mailbox.inLocalCode(address).isPresent()) {
             mailbox.park(ParkedInput.cancellation(address, reason));
             return;
         }

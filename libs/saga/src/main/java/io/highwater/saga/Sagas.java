@@ -12,7 +12,6 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.store.ParkedInput;
 import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,8 +60,7 @@ public final class Sagas {
     /// @param data        what its commands are built from; stored as JSON
     /// @return the id of the saga, new or not
     /// @throws IllegalArgumentException when the type is not defined, the key or the data does not fit
-    /// it, or a part of
-    ///     the data would be lost
+    ///     it, or a part of the data would be lost
     public UUID start(String type, String businessKey, Object data) {
         if (!isBusinessKey(businessKey)) {
             throw new IllegalArgumentException(
@@ -88,7 +86,7 @@ public final class Sagas {
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
         return inTransaction(() -> {
-            var hanging = hanging(address);
+            var hanging = mailbox.inHangingCode(address);
             if (hanging.isPresent()) {
                 mailbox.park(ParkedInput.cancellation(address, reason));
                 return hanging.map(StoredSaga::state);
@@ -108,20 +106,7 @@ public final class Sagas {
             throw new IllegalArgumentException("no saga of the type %s waits for a %s"
                     .formatted(type, message.getClass().getName()));
         }
-        return isBusinessKey(businessKey) && inTransaction(() -> signal(Address.of(type, businessKey), message));
-    }
-
-    private boolean signal(Address address, Object message) {
-        Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
-        var hanging = hanging(address);
-        if (hanging.isPresent()) {
-            return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
-                    && mailbox.park(toPark.apply(address));
-        }
-        return mailbox.open(address)
-                .map(saga -> mailbox.deliver(saga, new Replied(message, Replied.UNSTATED), toPark))
-                .filter(moved -> moved.timeline().stream().noneMatch(it -> it.what() == What.ANSWER_IGNORED))
-                .isPresent();
+        return isBusinessKey(businessKey) && inTransaction(() -> deliver(Address.of(type, businessKey), message));
     }
 
     /// A signal from an operator, whom the timeline names. It is refused if no wait of the saga takes it any more, or
@@ -133,27 +118,14 @@ public final class Sagas {
         if (operator.isBlank() || reason.isBlank()) {
             throw new IllegalArgumentException("a signal needs an operator and a reason");
         }
-        return operate(sagaId, "SIGNAL", running -> running.signal(message, operator, reason));
+        return intervene(sagaId, "SIGNAL", running -> running.signal(message, operator, reason));
     }
 
     /// Does what an operator asks for, if the state of the saga allows it.
     ///
     /// @return empty when there is no such saga
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
-        return operate(sagaId, operation.action().name(), running -> running.operate(operation));
-    }
-
-    private Optional<Decision> operate(UUID sagaId, String action, Function<Turns.Running<?>, Decision> operation) {
-        return inTransaction(() -> hanging(Address.of(sagaId))
-                .<Decision>map(saga -> new Decision.Refused(LocalCode.of(saga) + " is still running"))
-                .or(() -> mailbox.open(Address.of(sagaId))
-                        .map(saga -> mailbox.notingFailure(saga, action, () -> {
-                            var decision = decide(saga, operation);
-                            if (decision instanceof Moved moved) {
-                                trace.goOn(saga, "saga " + action, () -> turns.store(saga, moved));
-                            }
-                            return decision;
-                        }))));
+        return intervene(sagaId, operation.action().name(), running -> running.operate(operation));
     }
 
     /// By their names on the wire, the messages that the saga's current and later waits take. Empty when it compensates
@@ -180,18 +152,39 @@ public final class Sagas {
         return transactions.execute(transaction -> change.get());
     }
 
-    /// Short code is waited for, so that the caller learns the result.
-    private Optional<StoredSaga> hanging(Address address) {
-        return mailbox.inLocalCode(address, DueSagas.USUAL_DELAY);
-    }
-
     private UUID startAgain(String type, String businessKey) {
         var address = Address.of(type, businessKey);
-        var known = mailbox.inLocalCode(address, Duration.ZERO)
-                .or(() -> mailbox.open(address))
-                .orElseThrow();
+        var known = mailbox.inLocalCode(address).or(() -> mailbox.open(address)).orElseThrow();
         turns.noteRepeatedStart(known);
         return known.id();
+    }
+
+    private boolean deliver(Address address, Object message) {
+        Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
+        var hanging = mailbox.inHangingCode(address);
+        if (hanging.isPresent()) {
+            return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
+                    && mailbox.park(toPark.apply(address));
+        }
+        return mailbox.open(address)
+                .map(saga -> mailbox.deliver(saga, new Replied(message, Replied.UNSTATED), toPark))
+                .filter(moved -> moved.timeline().stream().noneMatch(it -> it.what() == What.ANSWER_IGNORED))
+                .isPresent();
+    }
+
+    private Optional<Decision> intervene(UUID sagaId, String action, Function<Turns.Running<?>, Decision> operation) {
+        return inTransaction(() -> mailbox.inHangingCode(Address.of(sagaId))
+                .<Decision>map(saga -> new Decision.Refused(LocalCode.of(saga) + " is still running"))
+                .or(() -> mailbox.open(Address.of(sagaId))
+                        .map(saga -> mailbox.notingFailure(
+                                saga, action, () -> store(saga, action, decide(saga, operation))))));
+    }
+
+    private Decision store(StoredSaga saga, String action, Decision decision) {
+        if (decision instanceof Moved moved) {
+            trace.goOn(saga, "saga " + action, () -> turns.store(saga, moved));
+        }
+        return decision;
     }
 
     private Decision decide(StoredSaga saga, Function<Turns.Running<?>, Decision> operation) {

@@ -19,10 +19,12 @@ import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Approved;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -66,15 +68,41 @@ class FailingCodeIT extends BareApplication {
             reply(app, first, new Approved("boss"), new Sorry("b"));
             assertThat(sagas.start("hanging", "a", ADA)).isEqualTo(first);
             awaitStatus(app, sagas.start("other", "a", ADA), SagaStatus.COMPLETED);
-            await().atMost(LONG).until(() -> health(app).contains("the local step render of hanging (saga " + first));
             assertThat(sagas.operate(first, new Operation(Action.RETRY, "olga", "slow")))
                     .containsInstanceOf(Decision.Refused.class);
+            await().atMost(LONG).until(() -> health(app).contains("the local step render of hanging (saga " + first));
 
             gate.release(99);
             awaitStatus(app, first, SagaStatus.COMPLETED);
             awaitStatus(app, second, SagaStatus.REJECTED);
             await().atMost(LONG).until(() -> health(app).startsWith("UP"));
         });
+    }
+
+    @Test
+    void aCallerWaitsForShortCodeAndKeepsItsSettings() {
+        application(definition("short").step(render).step(TripSaga.approval()).build())
+                .run(app -> {
+                    var id = app.getBean(Sagas.class).start("short", "a", ADA);
+                    await().atMost(LONG).until(gate::hasQueuedThreads);
+                    var setting = CompletableFuture.supplyAsync(() -> transactions(app)
+                            .execute(_ -> {
+                                app.getBean(SagaStore.class).awaitLock(id, LONG);
+                                return jdbc(app)
+                                        .sql("SHOW lock_timeout")
+                                        .query(String.class)
+                                        .single();
+                            }));
+                    await().atMost(LONG)
+                            .until(() -> !JDBC.sql("SELECT pid FROM pg_locks WHERE NOT granted")
+                                    .query()
+                                    .listOfRows()
+                                    .isEmpty());
+
+                    gate.release();
+
+                    assertThat(setting.join()).isEqualTo("0");
+                });
     }
 
     @Test

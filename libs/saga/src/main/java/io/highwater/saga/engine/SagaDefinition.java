@@ -356,8 +356,7 @@ public final class SagaDefinition<D> {
 
         /// Changes the stored JSON to fit the current class of the data. Migrations run in this order whenever data is
         /// loaded, on any thread. So each must leave data that has the current shape as it is. A saga for
-        /// which one
-        /// throws is stranded.
+        /// which one throws is stranded.
         public Builder<D> migrateData(Consumer<ObjectNode> migration) {
             dataMigrations.add(migration);
             return this;

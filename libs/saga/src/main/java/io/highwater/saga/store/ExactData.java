@@ -1,7 +1,9 @@
 package io.highwater.saga.store;
 
 import io.highwater.outbox.internal.json.JsonValues;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /// A saga's data with all that the column `data` drops. As `jsonb`, that sorts the keys of maps, expands exponents,
@@ -15,7 +17,7 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
     public static final ExactData IN_COLUMN = new ExactData("");
 
     public ExactData {
-        types = Map.copyOf(types);
+        types = Collections.unmodifiableMap(new TreeMap<>(types));
     }
 
     public ExactData(String json) {

@@ -8,6 +8,7 @@ import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.TimelineEntry;
 import java.sql.Types;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,6 +128,19 @@ public final class SagaStore {
                 .param("key", address.businessKey())
                 .query(Columns::saga)
                 .optional();
+    }
+
+    /// Locks a saga if that is possible within this time. Either way the caller's transaction goes on,
+    /// with its settings.
+    public void awaitLock(UUID sagaId, Duration limit) {
+        jdbc.sql(tables.in("""
+            DO $wait$ DECLARE usual text := current_setting('lock_timeout'); BEGIN
+                SET LOCAL lock_timeout = %s;
+                PERFORM FROM saga_instance WHERE saga_id = '%s' FOR NO KEY UPDATE;
+                PERFORM set_config('lock_timeout', usual, true);
+            EXCEPTION WHEN lock_not_available THEN NULL;
+            END $wait$\
+            """.formatted(limit.toMillis(), sagaId))).update();
     }
 
     /// Whether the tables of [ParkedInputs] and [SharedRoutes] are there. Tables made by hand may lack them.

@@ -41,8 +41,8 @@ record StateJson(
 
     /// @param dueAt    a single one is due at `wakeAt`, if there is one
     /// @param notBegun the real values of a step that has failed to begin. Earlier releases would take
-    /// it for begun,
-    ///                 and end its wait or skip its condition. They see a held step instead, and call an operator
+    ///                 it for begun, and end its wait or skip its condition. They see a held step instead,
+    ///                 and call an operator
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Awaited(
             Leg leg,
