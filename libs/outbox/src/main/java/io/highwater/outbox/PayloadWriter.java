@@ -2,7 +2,9 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.outbox.internal.json.Difference;
 import io.highwater.outbox.internal.json.RoundTrip;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +58,23 @@ public final class PayloadWriter {
 
     /// Only warns: the listeners may have other classes.
     private void compare(Object payload, Object copy, String type) {
-        if (knownToDiffer.contains(payload.getClass()) || (payload instanceof Record && payload.equals(copy))) {
-            return;
+        if (!knownToDiffer.contains(payload.getClass())) {
+            firstDifference(payload, copy)
+                    .filter(difference -> knownToDiffer.add(payload.getClass()))
+                    .ifPresent(difference -> LOG.warn(
+                            "{} is published, but a listener would read other values: {}",
+                            type,
+                            LogText.of(difference)));
         }
-        var differences = roundTrip.differences(payload, copy);
-        if (!differences.isEmpty() && knownToDiffer.add(payload.getClass())) {
-            LOG.warn(
-                    "{} is published, but a listener would read other values: {}",
-                    type,
-                    LogText.of(differences.getFirst()));
+    }
+
+    private Optional<String> firstDifference(Object payload, Object copy) {
+        try {
+            return payload instanceof Record && payload.equals(copy)
+                    ? Optional.empty()
+                    : roundTrip.differences(payload, copy).stream().findFirst().map(Difference::toString);
+        } catch (RuntimeException e) {
+            return Optional.of("a method of its copy throws " + e);
         }
     }
 

@@ -179,6 +179,24 @@ class PayloadReaderTest {
         assertThat(log).containsOnlyOnce("Stay.arrival").doesNotContain("Offset.v1");
     }
 
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aComparisonThatThrowsDoesNotRefuseThePayload(CapturedOutput log) {
+        var parcel = new Parcel();
+        parcel.labels = List.of("fragile");
+
+        assertThat(new PayloadWriter(json, true).write(parcel, "Parcel.v1")).isEqualTo("{}");
+        assertThat(log).contains("Parcel.v1 is published");
+    }
+
+    static class Parcel {
+        private List<String> labels;
+
+        List<String> labels() {
+            return List.copyOf(labels);
+        }
+    }
+
     record Stay(ZonedDateTime arrival, Basket basket) {}
 
     static class Basket {
