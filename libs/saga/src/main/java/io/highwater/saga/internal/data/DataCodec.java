@@ -172,20 +172,23 @@ public final class DataCodec<D> {
     private D decode(ExactData stored, Set<String> unknown) {
         try {
             var tree = JsonValues.parse(stored.json());
-            stored.types().forEach((pointer, name) -> {
-                if (!TypeHints.apply(
-                        tree, JsonPointer.compile(pointer), name, (part, as) -> json.read(part, as, unknown))) {
-                    json.report(
-                            "a saga's stored %s is read as plain JSON, because that class is gone".formatted(name),
-                            false);
-                }
-            });
+            stored.types().forEach((pointer, name) -> restore(tree, JsonPointer.compile(pointer), name, unknown));
             var data = stored.isLegacy()
                     ? json.readLegacy(migrated(tree), type, unknown)
                     : json.read(migrated(tree), type, unknown);
             return Objects.requireNonNull(data, "the JSON is null");
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(describe(e), e);
+        }
+    }
+
+    private void restore(JsonNode tree, JsonPointer at, String className, Set<String> unknown) {
+        var hinted = TypeHints.resolve(className, type);
+        if (hinted.isPresent()) {
+            TypeHints.replace(tree, at, json.read(tree.requiredAt(at), hinted.get(), unknown));
+        } else {
+            json.report(
+                    "a saga's stored %s is read as plain JSON, because that class is gone".formatted(className), false);
         }
     }
 

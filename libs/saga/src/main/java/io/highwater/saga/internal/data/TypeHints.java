@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
 import tools.jackson.core.JsonPointer;
@@ -42,21 +42,26 @@ final class TypeHints {
         return types;
     }
 
-    /// Replaces a part of the tree by its value, which Jackson then takes as it is.
+    /// Empty when there is no such class.
     ///
-    /// @return false when there is no such class, and the part stays JSON
-    static boolean apply(JsonNode tree, JsonPointer at, String className, BiFunction<JsonNode, Class<?>, Object> read) {
-        if (!ClassUtils.isPresent(className, null) || !isValue(ClassUtils.resolveClassName(className, null))) {
-            return false;
+    /// @param dataType has the application's class loader, which the threads of the common pool may lack
+    static Optional<Class<?>> resolve(String className, Class<?> dataType) {
+        try {
+            return Optional.<Class<?>>of(ClassUtils.forName(className, dataType.getClassLoader()))
+                    .filter(TypeHints::isValue);
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
         }
-        var value = read.apply(tree.requiredAt(at), ClassUtils.resolveClassName(className, null));
+    }
+
+    /// Replaces a part of the tree by its value, which Jackson then takes as it is.
+    static void replace(JsonNode tree, JsonPointer at, Object value) {
         JsonNode node = value instanceof Number ? JsonMapper.shared().valueToTree(value) : new POJONode(value);
         if (tree.at(at.head()) instanceof ArrayNode array) {
             array.set(at.last().getMatchingIndex(), node);
         } else {
             tree.withObject(at.head()).set(at.last().getMatchingProperty(), node);
         }
-        return true;
     }
 
     /// A name in the database must not make Jackson create just any class.

@@ -29,6 +29,7 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -351,6 +352,19 @@ class DataCodecTest {
 
         assertThat(new DataCodec<>(inTokyo, Stay.class).read(new ExactData(text, Map.of(), true)))
                 .isEqualTo(new Stay(TOKYO, 19.9, null));
+    }
+
+    @Test
+    void aRecordInAnObjectIsFoundOnAThreadWithAnotherClassLoader() throws Exception {
+        var data = new Untyped(Map.of("line", new Line("a")));
+        var copying = new FutureTask<>(
+                () -> new DataCodec<>(json, Untyped.class).write(data).copy());
+        var thread = new Thread(copying);
+        thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+
+        thread.start();
+
+        assertThat(copying.get()).isEqualTo(data);
     }
 
     private void write(Object data) {
