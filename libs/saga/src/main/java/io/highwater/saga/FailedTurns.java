@@ -79,8 +79,8 @@ final class FailedTurns {
     /// Writes the notes, and forgets the sagas that have moved. Throws when the database is down.
     synchronized void flush() {
         for (var note : List.copyOf(unwritten)) {
-            unwritten.remove();
             transactions.executeWithoutResult(transaction -> store.noteOnce(note.sagaId(), note.entry()));
+            unwritten.remove();
         }
         if (!putOff.isEmpty()) {
             var moved = new HashSet<>(putOff.keySet());

@@ -77,7 +77,7 @@ final class Mailbox {
                 : Optional.empty();
     }
 
-    /// The same after waiting for short code, for a caller who is to learn the result.
+    /// The same after waiting for short code, for a call that returns the result of its input.
     Optional<StoredSaga> inHangingCode(Address address) {
         return inLocalCode(address).flatMap(saga -> {
             store.awaitLock(saga.id(), DueSagas.USUAL_DELAY);

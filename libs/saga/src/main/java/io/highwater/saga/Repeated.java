@@ -21,13 +21,25 @@ final class Repeated implements SmartLifecycle {
     private final String name;
     private final Duration pause;
     private final Runnable work;
+    private final boolean isNeeded;
     private @Nullable ScheduledExecutorService thread;
 
     /// @param name of its thread
     Repeated(String name, Duration pause, Runnable work) {
+        this(name, pause, work, true);
+    }
+
+    /// @param isNeeded false spares the thread
+    Repeated(String name, Duration pause, Runnable work, boolean isNeeded) {
         this.name = name;
         this.pause = pause;
         this.work = work;
+        this.isNeeded = isNeeded;
+    }
+
+    @Override
+    public boolean isAutoStartup() {
+        return isNeeded;
     }
 
     @Override

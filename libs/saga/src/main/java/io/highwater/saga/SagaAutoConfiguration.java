@@ -201,13 +201,15 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    Repeated highwaterSagaLocalTimeouts(LocalWatchdog watchdog) {
-        return new Repeated("saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::abortOverdue);
+    Repeated highwaterSagaLocalTimeouts(LocalWatchdog watchdog, Definitions definitions) {
+        return new Repeated(
+                "saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::abortOverdue, definitions.hasLocalSteps());
     }
 
     @Bean
-    Repeated highwaterSagaLocalFailures(LocalWatchdog watchdog) {
-        return new Repeated("saga-local-failures", LocalWatchdog.INTERVAL, watchdog::noteFailures);
+    Repeated highwaterSagaLocalFailures(LocalWatchdog watchdog, Definitions definitions) {
+        return new Repeated(
+                "saga-local-failures", LocalWatchdog.INTERVAL, watchdog::noteFailures, definitions.hasLocalSteps());
     }
 
     @Bean

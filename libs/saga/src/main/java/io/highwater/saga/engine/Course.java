@@ -185,7 +185,7 @@ final class Course<D> {
         }
     }
 
-    /// A wait that has not may have an early message.
+    /// The early message of a wait that has not begun must not change the data.
     private boolean hasBegun(String step) {
         return draft.status(step) != StepStatus.OMITTED && draft.status(step) != StepStatus.PENDING;
     }

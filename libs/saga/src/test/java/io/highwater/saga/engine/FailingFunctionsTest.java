@@ -112,6 +112,16 @@ class FailingFunctionsTest {
         assertThatThrownBy(() -> of(PAUSE.onlyIf(_ -> unlessBroken(true)))).hasMessage("no country");
     }
 
+    @Test
+    void aRetryDoesNotRepeatAPauseThatIsOver() {
+        var saga = of(PAUSE).later(Duration.ofDays(1));
+        saga.state = saga.machine
+                .callOperator(saga.saga, saga.state, "its end fails", saga.now)
+                .state();
+
+        assertThat(saga.operated(Action.RETRY).state.wakeUp()).contains(saga.now);
+    }
+
     private <T> T unlessBroken(T result) {
         if (broken) {
             throw new NoSuchFieldError("no country");
