@@ -10,11 +10,15 @@ import io.highwater.contracts.inventory.StockReturned;
 import io.highwater.inventory.stock.Reservation.State;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.EarlyMessageException;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjIntConsumer;
@@ -34,13 +38,21 @@ public class ReserveOrders {
     private final Reservations reservations;
     private final SagaSteps steps;
     private final Outbox outbox;
+    private final Expiry expiry;
     private final Clock clock;
 
-    ReserveOrders(Warehouse warehouse, Reservations reservations, SagaSteps steps, Outbox outbox, Clock clock) {
+    ReserveOrders(
+            Warehouse warehouse,
+            Reservations reservations,
+            SagaSteps steps,
+            Outbox outbox,
+            Expiry reservationExpiry,
+            Clock clock) {
         this.warehouse = warehouse;
         this.reservations = reservations;
         this.steps = steps;
         this.outbox = outbox;
+        this.expiry = reservationExpiry;
         this.clock = clock;
     }
 
@@ -124,10 +136,13 @@ public class ReserveOrders {
     }
 
     /// The order left: what was set aside for it is not here any more.
+    ///
+    /// @throws EarlyMessageException when the reservation is not here
     @Transactional
     public void ship(UUID orderId) {
-        var reservation = reservations.findForUpdate(orderId);
-        var state = reservation.map(Reservation::state).orElse(State.REJECTED);
+        var reservation = findUnlessDeleted(orderId);
+        // The clean-up deletes none that holds stock.
+        var state = reservation.map(Reservation::state).orElse(State.SHIPPED);
         switch (state) {
             case RESERVED -> letGo(reservation.orElseThrow());
             case SHIPPED, RETURNED -> LOG.atDebug().log("the stock has left already");
@@ -141,15 +156,18 @@ public class ReserveOrders {
     }
 
     /// The customer sent the order back: it can be sold again.
+    ///
+    /// @throws EarlyMessageException when the reservation is not here
     @Transactional
     public void takeBack(UUID sagaId, UUID orderId) {
         steps.carryOut(sagaId, "return", InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
     }
 
     private InventoryReply takeBackOnce(UUID sagaId, UUID orderId) {
-        var reservation = reservations
-                .findForUpdate(orderId)
-                .orElseThrow(() -> new IllegalStateException("nothing was set aside for order " + orderId));
+        var reservation = findUnlessDeleted(orderId)
+                .orElseThrow(() -> new IllegalStateException(
+                        "the reservation of order %s was deleted after %s days: count its items, and skip the step"
+                                .formatted(orderId, expiry.keep().toDays())));
         switch (reservation.state()) {
             case SHIPPED -> putBack(reservation);
             // Commands and events travel on different topics: the news that it was shipped is still under way.
@@ -157,11 +175,21 @@ public class ReserveOrders {
                 letGo(reservation);
                 putBack(reservation);
             }
-            case RETURNED, REJECTED, RELEASED ->
+            case RETURNED -> LOG.atDebug().log("the stock is back already");
+            case REJECTED, RELEASED ->
                 throw new IllegalStateException(
                         "order %s is %s and cannot come back".formatted(orderId, reservation.state()));
         }
         return new StockReturned(sagaId, orderId);
+    }
+
+    /// Empty only if the order is old enough for the clean-up.
+    private Optional<Reservation> findUnlessDeleted(UUID orderId) {
+        var reservation = reservations.findForUpdate(orderId);
+        if (reservation.isEmpty() && !UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
+            throw new EarlyMessageException("order %s has no reservation yet".formatted(orderId));
+        }
+        return reservation;
     }
 
     private void putBack(Reservation reservation) {

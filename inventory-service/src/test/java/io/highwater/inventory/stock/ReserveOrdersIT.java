@@ -11,6 +11,7 @@ import io.highwater.inventory.stock.persistence.OldReservations;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
@@ -33,7 +34,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// The saga's steps on a real database. Replies are what lies in the outbox.
-@SpringBootTest(properties = "highwater.bootstrap-servers=localhost:1")
+@SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.inventory.keep=30d"})
 class ReserveOrdersIT {
     static {
         TestDatabase.useForServices();
@@ -58,7 +59,7 @@ class ReserveOrdersIT {
     private TransactionOperations transactions;
 
     private final UUID saga = UUID.randomUUID();
-    private final UUID order = UUID.randomUUID();
+    private final UUID order = UuidV7.next(Clock.systemUTC());
     private final String sku = "item-" + saga;
 
     @BeforeEach
@@ -230,6 +231,25 @@ class ReserveOrdersIT {
         orders.ship(order);
 
         assertStock(10, 0, 0);
+    }
+
+    @Test
+    void aShipmentOrAReturnThatOvertakesItsReservationIsTriedAgain() {
+        assertThatThrownBy(() -> orders.ship(order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> orders.takeBack(saga, order)).isInstanceOf(EarlyMessageException.class);
+
+        assertThat(replies()).isEmpty();
+    }
+
+    @Test
+    void theReturnOfAReservationThatWasCleanedUpSaysSo() {
+        var old = UuidV7.next(Clock.offset(Clock.systemUTC(), Duration.ofDays(-31)));
+
+        orders.ship(old);
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> orders.takeBack(saga, old))
+                .withMessageContaining("deleted after 30 days");
     }
 
     @Test

@@ -11,6 +11,9 @@ import io.highwater.contracts.payments.PaymentVoided;
 import io.highwater.contracts.payments.RefundDeclined;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.EarlyMessageException;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.payment.credit.Payment.State;
 import java.math.BigDecimal;
@@ -35,15 +38,23 @@ public class PayOrders {
     private final SagaSteps steps;
     private final Outbox outbox;
     private final CreditSettings settings;
+    private final Expiry expiry;
     private final Clock clock;
 
     PayOrders(
-            Credits credits, Payments payments, SagaSteps steps, Outbox outbox, CreditSettings settings, Clock clock) {
+            Credits credits,
+            Payments payments,
+            SagaSteps steps,
+            Outbox outbox,
+            CreditSettings settings,
+            Expiry paymentExpiry,
+            Clock clock) {
         this.credits = credits;
         this.payments = payments;
         this.steps = steps;
         this.outbox = outbox;
         this.settings = settings;
+        this.expiry = paymentExpiry;
         this.clock = clock;
     }
 
@@ -98,20 +109,29 @@ public class PayOrders {
     }
 
     /// Takes what is held. Without a hold there is nothing to take.
+    ///
+    /// @throws EarlyMessageException when the authorization is not here
     @Transactional
     public void capture(UUID sagaId, UUID orderId) {
         steps.carryOut(sagaId, "capture", PaymentReply.class, () -> captureOnce(sagaId, orderId));
     }
 
     private PaymentReply captureOnce(UUID sagaId, UUID orderId) {
-        var held = payments.findForUpdate(orderId).filter(payment -> payment.state() == State.AUTHORIZED);
-        if (held.isEmpty()) {
-            LOG.atWarn().log("nothing is held that could be captured");
-            return new PaymentDeclined(sagaId, orderId, "NOT_AUTHORIZED", "nothing is held for this order");
+        var payment = payments.findForUpdate(orderId).orElse(null);
+        if (payment == null) {
+            return new PaymentDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
-        var payment = held.get();
-        change(payment, State.CAPTURED, Credit::capture);
-        tell("captured", payment.amountCents());
+        switch (payment.state()) {
+            case AUTHORIZED -> {
+                change(payment, State.CAPTURED, Credit::capture);
+                tell("captured", payment.amountCents());
+            }
+            case CAPTURED, REFUNDED -> LOG.atDebug().log("it was captured before");
+            case DECLINED, VOIDED -> {
+                LOG.atWarn().log("nothing is held that could be captured");
+                return new PaymentDeclined(sagaId, orderId, "NOT_AUTHORIZED", "nothing is held for this order");
+            }
+        }
         return new PaymentCaptured(sagaId, orderId, payment.amountCents());
     }
 
@@ -144,21 +164,43 @@ public class PayOrders {
     }
 
     /// The customer sent the order back: what was taken for it is paid back.
+    ///
+    /// @throws EarlyMessageException when the capture is not here. It belongs to another saga, so its key differs
     @Transactional
     public void refund(UUID sagaId, UUID orderId) {
         steps.carryOut(sagaId, "refund", PaymentReply.class, () -> refundOnce(sagaId, orderId));
     }
 
     private PaymentReply refundOnce(UUID sagaId, UUID orderId) {
-        var taken = payments.findForUpdate(orderId).filter(payment -> payment.state() == State.CAPTURED);
-        if (taken.isEmpty()) {
-            LOG.atWarn().log("nothing was captured that could be paid back");
-            return new RefundDeclined(sagaId, orderId, "NOT_CAPTURED", "nothing was paid for this order");
+        var payment = payments.findForUpdate(orderId).orElse(null);
+        if (payment == null) {
+            return new RefundDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
-        var payment = taken.get();
-        change(payment, State.REFUNDED, Credit::refund);
-        tell("refunded", payment.amountCents());
+        switch (payment.state()) {
+            case CAPTURED -> {
+                change(payment, State.REFUNDED, Credit::refund);
+                tell("refunded", payment.amountCents());
+            }
+            case REFUNDED -> LOG.atDebug().log("it was refunded before");
+            case AUTHORIZED -> throw new EarlyMessageException("order %s has no capture yet".formatted(orderId));
+            case DECLINED, VOIDED -> {
+                LOG.atWarn().log("nothing was captured that could be paid back");
+                return new RefundDeclined(sagaId, orderId, "NOT_CAPTURED", "nothing was paid for this order");
+            }
+        }
         return new PaymentRefunded(sagaId, orderId, payment.amountCents());
+    }
+
+    /// For an order without a payment.
+    ///
+    /// @throws EarlyMessageException when the order is too young for the clean-up
+    private String whyDeleted(UUID orderId) {
+        if (!UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
+            throw new EarlyMessageException("order %s has no payment yet".formatted(orderId));
+        }
+        LOG.warn("the payment of order {} was deleted after highwater.payment.keep", orderId);
+        return "the record of the payment was deleted after %s days"
+                .formatted(expiry.keep().toDays());
     }
 
     private void add(UUID sagaId, UUID orderId, String userId, long amountCents, State state) {

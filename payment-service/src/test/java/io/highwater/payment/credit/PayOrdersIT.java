@@ -8,6 +8,7 @@ import io.highwater.contracts.payments.AuthorizePayment;
 import io.highwater.contracts.payments.CapturePayment;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.payment.credit.persistence.OldPayments;
 import io.highwater.testing.TestDatabase;
@@ -30,7 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// The saga's steps on a real database. Replies are what lies in the outbox.
-@SpringBootTest(properties = "highwater.bootstrap-servers=localhost:1")
+@SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.payment.keep=30d"})
 class PayOrdersIT {
     static {
         TestDatabase.useForServices();
@@ -55,7 +56,7 @@ class PayOrdersIT {
     private TransactionOperations transactions;
 
     private final UUID saga = UUID.randomUUID();
-    private final UUID order = UUID.randomUUID();
+    private final UUID order = UuidV7.next(Clock.systemUTC());
     private final String user = "user-" + saga;
 
     @BeforeEach
@@ -282,10 +283,48 @@ class PayOrdersIT {
     @Test
     void whatWasNotTakenIsNotPaidBack() {
         orders.authorize(saga, order, user, 600);
+        orders.cancel(saga, order);
+
         orders.refund(saga, order);
 
-        assertCredit(1000, 600, 0);
+        assertCredit(1000, 0, 0);
         assertThat(lastReply()).contains("NOT_CAPTURED");
+    }
+
+    @Test
+    void aCommandThatComesEarlyGetsNoReplyUntilItsTurn() {
+        assertThatThrownBy(() -> orders.capture(saga, order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> orders.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
+        orders.authorize(saga, order, user, 600);
+        assertThatThrownBy(() -> orders.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
+        assertCredit(1000, 600, 0);
+
+        orders.capture(saga, order);
+        orders.refund(saga, order);
+
+        assertCredit(1000, 0, 0);
+        assertThat(replies()).containsExactly("PaymentAuthorized.v1", "PaymentCaptured.v1", "PaymentRefunded.v1");
+    }
+
+    @Test
+    void theRefundOfAPaymentThatWasCleanedUpSaysSo() {
+        orders.refund(saga, UuidV7.next(Clock.offset(Clock.systemUTC(), Duration.ofDays(-31))));
+
+        assertThat(lastReply()).contains("PAYMENT_DELETED", "after 30 days");
+    }
+
+    @Test
+    void stepsThatWereForgottenAreAnsweredFromThePayment() {
+        var first = UUID.randomUUID();
+        orders.authorize(first, order, user, 600);
+        orders.capture(first, order);
+        orders.refund(first, order);
+
+        orders.capture(saga, order);
+        orders.refund(saga, order);
+
+        assertCredit(1000, 0, 0);
+        assertThat(replies()).containsExactly("PaymentCaptured.v1", "PaymentRefunded.v1");
     }
 
     @Test

@@ -38,6 +38,11 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
         }
     }
 
+    /// No row from this time or later has been deleted under this `keep`; the epoch if rows stay for ever.
+    public Instant keptSince() {
+        return keep.isZero() ? Instant.EPOCH : clock.instant().minus(keep);
+    }
+
     /// This expiry with each portion run by `transactions`.
     public Expiry committedBy(TransactionOperations transactions) {
         return new Expiry(
@@ -67,7 +72,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
         if (keep.isZero()) {
             return 0;
         }
-        var before = clock.instant().minus(keep);
+        var before = keptSince();
         var total = 0L;
         int deleted;
         do {
