@@ -82,6 +82,7 @@
     <!-- The same codec versions as kafka-clients, so an embedded broker adds no other version to the class path. -->
     <lz4.version>1.11.2</lz4.version>
     <modulith.version>2.1.1</modulith.version>
+    <merge-sort.version>1.1.0</merge-sort.version>
     <netty.version>4.2.21.Final</netty.version>
     <!-- The one in netty-bom. -->
     <netty-tcnative.version>2.0.85.Final</netty-tcnative.version>
@@ -227,6 +228,11 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>event-contracts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
+        <artifactId>ledger</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -403,6 +409,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.util</groupId>
+        <artifactId>java-merge-sort</artifactId>
+        <version>${merge-sort.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

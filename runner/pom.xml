@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>ledger</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>local-postgres</artifactId>
     </dependency>
     <dependency>
@@ -52,6 +56,10 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.util</groupId>
+      <artifactId>java-merge-sort</artifactId>
     </dependency>
     <!-- The Kafka client must not log to the terminal. The runner reports problems itself. -->
     <dependency>

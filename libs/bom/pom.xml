@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>ledger</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>kafka-access</artifactId>
         <version>${project.version}</version>
       </dependency>

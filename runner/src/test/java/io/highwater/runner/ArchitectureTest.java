@@ -31,11 +31,13 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        chaos     | demo log platform
+        chaos     | demo log platform reconcile reconcile.rules
+        reconcile | demo platform reconcile.rules
         load      | demo platform
         demo      | platform
         move      | platform
         platform  | log postgres program redis secure
+        reconcile.rules | ''
         log       | ''
         postgres  | ''
         program   | ''
@@ -88,7 +90,7 @@ class ArchitectureTest {
     void theDecisionsArePure() {
         noClasses()
                 .that()
-                .haveNameMatching(".*[.](Progress|Disturbances|SharePlan|TimeOrder|Arrangement)([$].*)?")
+                .haveNameMatching(".*[.](Progress|Disturbances|SharePlan|TimeOrder|Arrangement|rules[.].*)([$].*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.sql..", "org.apache.kafka.clients..")

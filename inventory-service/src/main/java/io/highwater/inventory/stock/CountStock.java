@@ -1,8 +1,7 @@
 package io.highwater.inventory.stock;
 
-import io.highwater.contracts.Topics;
-import io.highwater.contracts.inventory.StockChanged;
 import io.highwater.outbox.Outbox;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,10 +13,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class CountStock {
     private final Warehouse warehouse;
     private final Outbox outbox;
+    private final Clock clock;
 
-    CountStock(Warehouse warehouse, Outbox outbox) {
+    CountStock(Warehouse warehouse, Outbox outbox, Clock clock) {
         this.warehouse = warehouse;
         this.outbox = outbox;
+        this.clock = clock;
     }
 
     /// Whatever the item was like before.
@@ -40,9 +41,9 @@ public class CountStock {
         if (before.isEmpty() && warehouse.create(sku, onHand) == 0) {
             return handle(sku, onHand, expected); // another request has just created it
         }
-        var stock = before.orElseGet(() -> new Stock(sku, onHand));
-        stock.count(onHand);
-        outbox.append(Topics.INVENTORY_EVENTS, sku, new StockChanged(sku, stock.onHand(), stock.reserved()));
+        var stock = before.orElseGet(() -> warehouse.findForUpdate(List.of(sku)).getFirst());
+        stock.count(onHand, clock.instant());
+        outbox.append(stock.counted());
         return new Counted.Stored(stock);
     }
 

@@ -12,6 +12,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
 import jakarta.persistence.MapKeyColumn;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.hibernate.annotations.Fetch;
@@ -42,7 +43,6 @@ public class Reservation extends Aggregate<UUID> {
     @Enumerated(EnumType.STRING)
     private State state;
 
-    @SuppressWarnings("unused") // For people who look into the table.
     private Instant changedAt;
 
     @ElementCollection(fetch = FetchType.EAGER)
@@ -66,6 +66,16 @@ public class Reservation extends Aggregate<UUID> {
     void become(State next, Instant now) {
         state = next;
         changedAt = now;
+    }
+
+    void copy(Reservation other) {
+        quantities = new HashMap<>(other.quantities);
+        become(other.state, other.changedAt);
+    }
+
+    /// Its pieces of an item if it is in that state, else 0.
+    int piecesIn(State wanted, String sku) {
+        return state == wanted ? quantities.getOrDefault(sku, 0) : 0;
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.highwater.inventory.stock;
 
-import io.highwater.contracts.Topics;
 import io.highwater.contracts.inventory.InventoryReply;
-import io.highwater.contracts.inventory.StockChanged;
 import io.highwater.contracts.inventory.StockRejected;
 import io.highwater.contracts.inventory.StockReleased;
 import io.highwater.contracts.inventory.StockReserved;
@@ -32,6 +30,11 @@ import org.springframework.transaction.annotation.Transactional;
 /// Use cases of an order's sagas: set stock aside, give it back, let it go, take it back.
 @Component
 public class ReserveOrders {
+    // The names of the steps in `saga_step`.
+    static final String RESERVE = "reserve";
+    static final String RELEASE = "release";
+    static final String RETURN = "return";
+
     private static final Logger LOG = LoggerFactory.getLogger(ReserveOrders.class);
 
     private final Warehouse warehouse;
@@ -73,7 +76,7 @@ public class ReserveOrders {
     /// All of the demand, or nothing; nothing either when it was released before it arrived.
     @Transactional
     public void reserve(UUID sagaId, UUID orderId, Demand demand) {
-        steps.carryOut(sagaId, "reserve", InventoryReply.class, () -> reserveOnce(sagaId, orderId, demand));
+        steps.carryOut(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, demand));
     }
 
     private InventoryReply reserveOnce(UUID sagaId, UUID orderId, Demand demand) {
@@ -110,7 +113,7 @@ public class ReserveOrders {
     /// Compensation: afterwards nothing is set aside for the order, and nothing will be.
     @Transactional
     public void release(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, "release", InventoryReply.class, () -> releaseOnce(sagaId, orderId));
+        steps.carryOut(sagaId, RELEASE, InventoryReply.class, () -> releaseOnce(sagaId, orderId));
     }
 
     private InventoryReply releaseOnce(UUID sagaId, UUID orderId) {
@@ -160,7 +163,7 @@ public class ReserveOrders {
     /// @throws EarlyMessageException when the reservation is not here
     @Transactional
     public void takeBack(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, "return", InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
+        steps.carryOut(sagaId, RETURN, InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
     }
 
     private InventoryReply takeBackOnce(UUID sagaId, UUID orderId) {
@@ -210,7 +213,7 @@ public class ReserveOrders {
     private void change(List<Stock> items, Map<String, Integer> quantities, ObjIntConsumer<Stock> change) {
         for (var stock : items) {
             change.accept(stock, quantities.getOrDefault(stock.sku(), 0));
-            announce(stock);
+            outbox.append(stock.changed());
         }
     }
 
@@ -219,10 +222,5 @@ public class ReserveOrders {
                 .map(item -> item.getValue() + " " + item.getKey())
                 .collect(Collectors.joining(", "));
         AfterCommit.run(() -> LOG.info("{} {}", what, pieces));
-    }
-
-    private void announce(Stock stock) {
-        outbox.append(
-                Topics.INVENTORY_EVENTS, stock.sku(), new StockChanged(stock.sku(), stock.onHand(), stock.reserved()));
     }
 }

@@ -1,9 +1,15 @@
 package io.highwater.inventory.stock;
 
+import io.highwater.contracts.Topics;
+import io.highwater.contracts.inventory.StockChanged;
+import io.highwater.ledger.LedgerHeaders;
+import io.highwater.ledger.RepairRefusedException;
+import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.persistence.Aggregate;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Instant;
 
 /// The stock of one item, in pieces. Changed only when read by [Warehouse#findForUpdate]; the database refuses what
 /// does not add up.
@@ -16,6 +22,7 @@ public class Stock extends Aggregate<String> {
     private int onHand;
     private int reserved;
     private long shipped;
+    private Instant countedAt = Instant.EPOCH;
 
     /// For JPA.
     protected Stock() {}
@@ -75,7 +82,39 @@ public class Stock extends Aggregate<String> {
         shipped -= quantity;
     }
 
-    void count(int nowOnHand) {
+    void count(int nowOnHand, Instant now) {
         onHand = nowOnHand;
+        countedAt = now;
+    }
+
+    /// When a request last counted it in this database.
+    Instant countedAt() {
+        return countedAt;
+    }
+
+    /// Adds to each number, for a repair.
+    ///
+    /// @throws RepairRefusedException when fewer pieces would be on hand than are reserved
+    void correct(long onHandBy, long reservedBy, long shippedBy) {
+        var lacking = reservedBy - onHandBy - available();
+        if (lacking > 0) {
+            throw new RepairRefusedException(
+                    "%s is oversold by %s: count it, and repair again".formatted(sku, lacking));
+        }
+        onHand = Math.toIntExact(onHand + onHandBy);
+        reserved = Math.toIntExact(reserved + reservedBy);
+        shipped += shippedBy;
+    }
+
+    /// Announces it as it is now.
+    OutboxMessage changed() {
+        return OutboxMessage.of(Topics.INVENTORY_EVENTS, sku, new StockChanged(sku, onHand, reserved));
+    }
+
+    /// The same, with what it takes to repeat the last count after a restore.
+    OutboxMessage counted() {
+        return changed()
+                .withHeader(LedgerHeaders.SET_AT, countedAt.toString())
+                .withHeader(LedgerHeaders.SHIPPED, Long.toString(shipped));
     }
 }

@@ -60,11 +60,15 @@ final class Mailbox {
     }
 
     static Replied replied(Object message, Envelope envelope) {
-        var cause = envelope.causationId();
+        return new Replied(message, commandId(envelope.causationId()));
+    }
+
+    /// [Replied#UNSTATED] for an id that no command can have.
+    static UUID commandId(String id) {
         try {
-            return new Replied(message, cause.isEmpty() ? Replied.UNSTATED : UUID.fromString(cause));
+            return id.isEmpty() ? Replied.UNSTATED : UUID.fromString(id);
         } catch (IllegalArgumentException e) {
-            return new Replied(message, Replied.UNSTATED);
+            return Replied.UNSTATED;
         }
     }
 

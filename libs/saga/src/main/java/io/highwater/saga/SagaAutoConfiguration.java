@@ -161,6 +161,11 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
+    SagaRecovery highwaterSagaRecovery(Definitions definitions, SagaStore store, Turns turns, PayloadReader payloads) {
+        return new SagaRecovery(definitions, store, turns, payloads, transactions);
+    }
+
+    @Bean
     Router highwaterSagaRouter(Definitions definitions, Sagas sagas, Mailbox mailbox) {
         return new Router(definitions, sagas, mailbox, clock);
     }

@@ -60,6 +60,7 @@ record SagaLog(boolean withBusinessKey) {
             case OPERATOR_COMPENSATED -> "cancelled by " + entry.actor() + detail;
             case OPERATOR_SKIPPED -> step + " skipped by " + entry.actor() + detail;
             case OPERATOR_SIGNALLED -> "signalled by " + entry.actor() + detail;
+            case REBUILT -> "rebuilt from the log by " + entry.actor() + detail;
             case SUSPENDED -> "suspended by " + entry.actor() + detail;
             case RESUMED -> "resumed by " + entry.actor() + detail;
             case DATA_CHANGED -> "data changed by " + entry.detail();

@@ -52,29 +52,34 @@ final class Turns {
 
     /// Empty when the type has a saga with this key already.
     <D> Optional<UUID> start(SagaDefinition<D> definition, String businessKey, Object data, String traceparent) {
-        var codec = definitions.codec(definition);
-        var encoded = codec.write(data);
+        var encoded = definitions.codec(definition).write(data);
         var saga = new Saga<>(UuidV7.next(clock), businessKey, encoded.copy());
         var moved =
                 definitions.machine(definition, saga.data(), encoded.stored()).start(saga, now());
-        var stored = new StoredSaga(
-                saga.id(),
-                definition.type(),
-                definition.version(),
-                definition.outline(),
-                businessKey,
-                encoded.stored().json(),
-                moved.state(),
-                traceparent,
-                moved.state().startedAt(),
-                Map.of(),
-                false,
-                codec.fitsJsonb(encoded.stored()) ? ExactData.IN_COLUMN : encoded.stored());
+        var stored = firstRow(definition, saga, encoded.stored(), moved.state(), traceparent);
         if (!store.add(stored)) {
             return Optional.empty();
         }
         release(stored, moved);
         return Optional.of(stored.id());
+    }
+
+    /// What is stored at its start.
+    <D> StoredSaga firstRow(
+            SagaDefinition<D> definition, Saga<D> saga, ExactData data, SagaState state, String traceparent) {
+        return new StoredSaga(
+                saga.id(),
+                definition.type(),
+                definition.version(),
+                definition.outline(),
+                saga.businessKey(),
+                data.json(),
+                state,
+                traceparent,
+                state.startedAt(),
+                Map.of(),
+                false,
+                definitions.codec(definition).fitsJsonb(data) ? ExactData.IN_COLUMN : data);
     }
 
     /// Needs no definition, because a running saga takes it as one that has ended does.
@@ -136,7 +141,7 @@ final class Turns {
     }
 
     /// The database keeps microseconds; what is compared with it should not be finer.
-    private Instant now() {
+    Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.MILLIS);
     }
 

@@ -188,6 +188,17 @@ public class Order extends Aggregate<UUID> {
         };
     }
 
+    /// For a request that a restore has lost. The order may have ended since.
+    ///
+    /// @return false if it has one
+    boolean restore(Cancellation request) {
+        var isLost = cancellation == null;
+        if (isLost) {
+            cancellation = request;
+        }
+        return isLost;
+    }
+
     private Answer no(String why, Alternative alternative) {
         return new Answer.Refused(state.status(), why, alternative);
     }

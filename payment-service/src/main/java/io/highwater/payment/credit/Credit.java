@@ -1,9 +1,13 @@
 package io.highwater.payment.credit;
 
+import io.highwater.contracts.Topics;
+import io.highwater.contracts.payments.CreditChanged;
+import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.persistence.Aggregate;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Instant;
 
 /// A customer's credit, in whole cents. Changed only when read by [Credits#findForUpdate]; the database refuses
 /// what does not add up.
@@ -14,6 +18,7 @@ public class Credit extends Aggregate<String> {
     private String userId;
 
     private long limitCents;
+    private Instant limitSetAt = Instant.EPOCH;
     private long authorizedCents;
     private long capturedCents;
 
@@ -59,8 +64,29 @@ public class Credit extends Aggregate<String> {
         return amountCents <= availableCents();
     }
 
-    void limitTo(long cents) {
+    /// When a request last set the limit in this database.
+    Instant limitSetAt() {
+        return limitSetAt;
+    }
+
+    void limitTo(long cents, Instant now) {
         limitCents = cents;
+        limitSetAt = now;
+    }
+
+    /// Adds what a payment in this state holds or has taken, whatever the limit is. A negative amount removes it.
+    void book(Payment.State state, long amountCents) {
+        switch (state) {
+            case AUTHORIZED -> authorizedCents += amountCents;
+            case CAPTURED -> capturedCents += amountCents;
+            case DECLINED, VOIDED, REFUNDED -> {}
+        }
+    }
+
+    /// Announces it as it is now.
+    OutboxMessage changed() {
+        return OutboxMessage.of(
+                Topics.PAYMENT_EVENTS, userId, new CreditChanged(userId, limitCents, authorizedCents, capturedCents));
     }
 
     void authorize(long amountCents) {

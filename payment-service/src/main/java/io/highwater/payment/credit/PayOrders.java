@@ -1,7 +1,5 @@
 package io.highwater.payment.credit;
 
-import io.highwater.contracts.Topics;
-import io.highwater.contracts.payments.CreditChanged;
 import io.highwater.contracts.payments.PaymentAuthorized;
 import io.highwater.contracts.payments.PaymentCaptured;
 import io.highwater.contracts.payments.PaymentDeclined;
@@ -31,6 +29,15 @@ import org.springframework.transaction.annotation.Transactional;
 /// Use cases of an order's sagas: hold its amount, take it, let it go, pay it back.
 @Component
 public class PayOrders {
+    // The names of the steps in `saga_step`.
+    static final String AUTHORIZE = "authorize";
+    static final String CAPTURE = "capture";
+    static final String VOID = "void";
+    static final String REFUND = "refund";
+
+    /// The reasons for which a capture is declined, and an authorization never.
+    static final Set<String> CAPTURE_REFUSALS = Set.of("NOT_AUTHORIZED", "PAYMENT_DELETED");
+
     private static final Logger LOG = LoggerFactory.getLogger(PayOrders.class);
 
     private final Credits credits;
@@ -74,7 +81,7 @@ public class PayOrders {
     @Transactional
     public void authorize(UUID sagaId, UUID orderId, String userId, long amountCents) {
         steps.carryOut(
-                sagaId, "authorize", PaymentReply.class, () -> authorizeOnce(sagaId, orderId, userId, amountCents));
+                sagaId, AUTHORIZE, PaymentReply.class, () -> authorizeOnce(sagaId, orderId, userId, amountCents));
     }
 
     private PaymentReply authorizeOnce(UUID sagaId, UUID orderId, String userId, long amountCents) {
@@ -88,7 +95,7 @@ public class PayOrders {
         }
         add(sagaId, orderId, userId, amountCents, State.AUTHORIZED);
         credit.authorize(amountCents);
-        announce(credit);
+        outbox.append(credit.changed());
         tell("authorized", amountCents);
         return new PaymentAuthorized(sagaId, orderId, amountCents);
     }
@@ -113,7 +120,7 @@ public class PayOrders {
     /// @throws EarlyMessageException when the authorization is not here
     @Transactional
     public void capture(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, "capture", PaymentReply.class, () -> captureOnce(sagaId, orderId));
+        steps.carryOut(sagaId, CAPTURE, PaymentReply.class, () -> captureOnce(sagaId, orderId));
     }
 
     private PaymentReply captureOnce(UUID sagaId, UUID orderId) {
@@ -138,7 +145,7 @@ public class PayOrders {
     /// Compensation: afterwards nothing is held for the order, and nothing will be.
     @Transactional
     public void cancel(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, "void", PaymentReply.class, () -> cancelOnce(sagaId, orderId));
+        steps.carryOut(sagaId, VOID, PaymentReply.class, () -> cancelOnce(sagaId, orderId));
     }
 
     private PaymentReply cancelOnce(UUID sagaId, UUID orderId) {
@@ -168,7 +175,7 @@ public class PayOrders {
     /// @throws EarlyMessageException when the capture is not here. It belongs to another saga, so its key differs
     @Transactional
     public void refund(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, "refund", PaymentReply.class, () -> refundOnce(sagaId, orderId));
+        steps.carryOut(sagaId, REFUND, PaymentReply.class, () -> refundOnce(sagaId, orderId));
     }
 
     private PaymentReply refundOnce(UUID sagaId, UUID orderId) {
@@ -211,7 +218,7 @@ public class PayOrders {
         var credit = credits.findForUpdate(payment.userId(), settings.defaultCredit());
         change.accept(credit, payment.amountCents());
         payment.become(next, clock.instant());
-        announce(credit);
+        outbox.append(credit.changed());
     }
 
     private static void tell(String what, long amountCents) {
@@ -221,13 +228,5 @@ public class PayOrders {
 
     private static BigDecimal money(long cents) {
         return BigDecimal.valueOf(cents, 2);
-    }
-
-    private void announce(Credit credit) {
-        outbox.append(
-                Topics.PAYMENT_EVENTS,
-                credit.userId(),
-                new CreditChanged(
-                        credit.userId(), credit.limitCents(), credit.authorizedCents(), credit.capturedCents()));
     }
 }

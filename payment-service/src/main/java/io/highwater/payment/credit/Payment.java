@@ -35,7 +35,6 @@ public class Payment extends Aggregate<UUID> {
     @Enumerated(EnumType.STRING)
     private State state;
 
-    @SuppressWarnings("unused") // For people who look into the table.
     private Instant changedAt;
 
     /// For JPA.
@@ -57,6 +56,12 @@ public class Payment extends Aggregate<UUID> {
     void become(State next, Instant now) {
         state = next;
         changedAt = now;
+    }
+
+    void copy(Payment other) {
+        userId = other.userId;
+        amountCents = other.amountCents;
+        become(other.state, other.changedAt);
     }
 
     @Override

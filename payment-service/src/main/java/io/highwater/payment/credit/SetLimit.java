@@ -1,8 +1,8 @@
 package io.highwater.payment.credit;
 
-import io.highwater.contracts.Topics;
-import io.highwater.contracts.payments.CreditChanged;
+import io.highwater.ledger.LedgerHeaders;
 import io.highwater.outbox.Outbox;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
@@ -14,11 +14,13 @@ public class SetLimit {
     private final Credits credits;
     private final Outbox outbox;
     private final CreditSettings settings;
+    private final Clock clock;
 
-    SetLimit(Credits credits, Outbox outbox, CreditSettings settings) {
+    SetLimit(Credits credits, Outbox outbox, CreditSettings settings, Clock clock) {
         this.credits = credits;
         this.outbox = outbox;
         this.settings = settings;
+        this.clock = clock;
     }
 
     /// @param expected what the credit must still be like; empty is returned when it is not, and nothing is changed
@@ -28,11 +30,9 @@ public class SetLimit {
         if (!expected.test(credit)) {
             return Optional.empty();
         }
-        credit.limitTo(limitCents);
-        outbox.append(
-                Topics.PAYMENT_EVENTS,
-                userId,
-                new CreditChanged(userId, limitCents, credit.authorizedCents(), credit.capturedCents()));
+        credit.limitTo(limitCents, clock.instant());
+        outbox.append(credit.changed()
+                .withHeader(LedgerHeaders.SET_AT, credit.limitSetAt().toString()));
         return Optional.of(credit);
     }
 

@@ -2,6 +2,7 @@ package io.highwater.payment.credit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class CreditTest {
 
     @Test
     void aLoweredLimitCoversNothing() {
-        credit.limitTo(100);
+        credit.limitTo(100, Instant.EPOCH);
 
         assertThat(credit.covers(1)).isFalse();
     }

@@ -3,10 +3,12 @@ package io.highwater.runner.chaos;
 import io.highwater.runner.chaos.Customers.Placed;
 import io.highwater.runner.demo.ShopClient;
 import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.reconcile.Comparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /// What the platform promises whatever happens to its processes, held against what it did with a number of orders.
 public final class Promises {
@@ -30,7 +31,8 @@ public final class Promises {
 
     private final ShopClient shop;
     private final Topics topics;
-    private final Map<String, JsonNode> stockBefore = new TreeMap<>();
+    private final Comparison comparison;
+    private final Map<String, Long> onHandBefore = new TreeMap<>();
     private final Map<String, JsonNode> ended = new LinkedHashMap<>();
     private final Map<String, List<JsonNode>> deliveries = new LinkedHashMap<>();
     private final Map<String, Deadlines> deadlines = new LinkedHashMap<>();
@@ -39,6 +41,7 @@ public final class Promises {
     public Promises(ShopClient shop, Map<String, Object> cluster) {
         this.shop = shop;
         this.topics = new Topics(cluster);
+        this.comparison = new Comparison(shop.addresses(), cluster, _ -> {});
     }
 
     /// Before the first order is placed. Waits for earlier orders, which would change the stock.
@@ -50,7 +53,7 @@ public final class Promises {
                     "the platform is busy with other orders: " + String.join(", ", calm.complaints()));
         }
         for (var sku : SKUS) {
-            stockBefore.put(sku, shop.stock(sku));
+            onHandBefore.put(sku, onHand(sku));
         }
     }
 
@@ -179,49 +182,37 @@ public final class Promises {
                 .toString();
     }
 
+    /// By the rules of `reconcile`. Only this run knows what it has ordered, so only here an order too many shows.
     private List<String> unbalanced(List<Placed> orders, List<String> users) throws InterruptedException {
         var complaints = new ArrayList<String>();
+        var own = new HashSet<>(users);
+        own.addAll(SKUS);
+        orders.forEach(order -> own.add(order.orderId()));
+        comparison.run(Duration.ZERO, (subject, finding) -> {
+            if (own.contains(subject.key())) {
+                complaints.add(subject + ": " + finding.reason());
+            }
+        });
         for (var sku : SKUS) {
-            var before = stockBefore.getOrDefault(sku, MissingNode.getInstance());
-            var stock = shop.stock(sku);
-            var pieces = orders.stream()
+            var ordered = orders.stream()
                     .filter(order -> order.sku().equals(sku) && isShipped(order))
                     .mapToLong(Placed::quantity)
                     .sum();
-            expect(complaints, sku + " reserved", 0, number(stock, "reserved"));
-            expect(complaints, sku + " shipped", number(before, "shipped") + pieces, number(stock, "shipped"));
-            expect(complaints, sku + " on hand", number(before, "onHand") - pieces, number(stock, "onHand"));
-        }
-        for (var user : users) {
-            var credit = shop.credit(user);
-            var paid = orders.stream()
-                    .filter(order -> order.userId().equals(user) && isShipped(order))
-                    .mapToLong(this::totalCents)
-                    .sum();
-            expect(complaints, user + " authorized", 0, number(credit, "authorizedCents"));
-            expect(complaints, user + " captured", paid, number(credit, "capturedCents"));
+            var left = onHandBefore.getOrDefault(sku, 0L) - onHand(sku);
+            if (left != ordered) {
+                complaints.add("%s of %s should have left the shelf but %s have".formatted(ordered, sku, left));
+            }
         }
         return shortened(complaints);
+    }
+
+    private long onHand(String sku) throws InterruptedException {
+        return shop.stock(sku).path("onHand").asLong();
     }
 
     private boolean isShipped(Placed order) {
         var end = ended.get(order.orderId());
         return end != null && end.path("status").asString().equals("SHIPPED");
-    }
-
-    private long totalCents(Placed order) {
-        var end = ended.get(order.orderId());
-        return end == null ? 0 : number(end, "totalCents");
-    }
-
-    private static long number(JsonNode node, String field) {
-        return node.path(field).asLong();
-    }
-
-    private static void expect(List<String> complaints, String what, long expected, long actual) {
-        if (expected != actual) {
-            complaints.add("%s should be %s but is %s".formatted(what, expected, actual));
-        }
     }
 
     private List<String> disordered(List<String> users) {

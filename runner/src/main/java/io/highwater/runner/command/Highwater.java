@@ -35,6 +35,7 @@ import picocli.CommandLine.UseDefaultConverter;
             ScaleCommand.class,
             BrokerCommand.class,
             RedriveCommand.class,
+            ReconcileCommand.class,
             RebuildCommand.class,
             CheckCommand.class,
             MoveCommand.class,

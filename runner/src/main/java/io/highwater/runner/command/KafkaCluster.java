@@ -4,6 +4,9 @@ import io.highwater.runner.platform.RunDirectory;
 
 /// Which Kafka cluster a platform uses.
 final class KafkaCluster {
+    /// The name that the bundled brokers share in docker compose and Kubernetes.
+    static final String OF_CONTAINERS = "broker:9092";
+
     private static final String VARIABLE = "HIGHWATER_BOOTSTRAP_SERVERS";
 
     private KafkaCluster() {}

@@ -34,6 +34,10 @@ public final class ShopClient {
         this.addresses = addresses;
     }
 
+    public Addresses addresses() {
+        return addresses;
+    }
+
     /// Returns the order's id.
     ///
     /// @throws PlatformException when there is no answer, or 503: then the same key may be used again
@@ -47,6 +51,10 @@ public final class ShopClient {
 
     public void setCredit(String userId, long limitCents) throws InterruptedException {
         put(Ports.PAYMENT, "/customers/%s/credit".formatted(userId), Map.of("limitCents", limitCents));
+    }
+
+    public void setStock(String sku, int onHand) throws InterruptedException {
+        put(Ports.INVENTORY, "/stock/" + sku, Map.of("onHand", onHand));
     }
 
     /// Where the user wants to hear from the shop, by channel.

@@ -40,8 +40,8 @@ import io.highwater.saga.engine.Timing;
 
 /// The order saga's steps, and how its commands are built. To change the steps, add a version: running sagas need this
 /// one.
-final class OrderSaga {
-    static final String TYPE = "order";
+public final class OrderSaga {
+    public static final String TYPE = "order";
 
     private OrderSaga() {}
 

@@ -27,8 +27,8 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Timing;
 
 /// A shipped order comes back. Its first step decides: once the money is paid back there is only forward.
-final class ReturnSaga {
-    static final String TYPE = "return";
+public final class ReturnSaga {
+    public static final String TYPE = "return";
 
     private ReturnSaga() {}
 

@@ -132,6 +132,23 @@ public class SagaSteps {
         });
     }
 
+    /// Stores a reply that was sent before the database was restored from a backup, in place of any other. Nothing is
+    /// sent. If its command comes again, it gets this reply. The caller restores the step's effect.
+    ///
+    /// @param step as it is given to `carryOut`
+    /// @return false if the step had this reply already
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean restore(UUID sagaId, String step, UUID replyId, Object reply) {
+        requireName(step, MAX_STEP_CHARS);
+        if (stored(sagaId, step)
+                .filter(stored -> stored.replyId().equals(replyId))
+                .isPresent()) {
+            return false;
+        }
+        store(List.of(new Done(sagaId, step, replyId, reply)));
+        return true;
+    }
+
     private static void requireName(String step, int maxChars) {
         if (step.length() > maxChars) {
             throw new IllegalArgumentException("the step %s has more than %s characters".formatted(step, maxChars));
@@ -147,7 +164,7 @@ public class SagaSteps {
                 == 1;
     }
 
-    /// The rows are there. An upsert needs no join, whose plan would depend on their number and be made for each call.
+    /// An upsert needs no join, whose plan would depend on their number and be made for each call.
     private void store(List<Done> steps) {
         jdbc.sql(tables.in("""
             INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)

@@ -31,7 +31,7 @@ public final class SagaMachine<D> {
 
     /// Begins a saga: the commands of its first stage go out. Throws what a function of that stage throws.
     public Moved start(Saga<D> saga, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, initial(now), now);
+        var draft = new Draft<>(definition, copier, saga, initial(now, now), now);
         new Turn<>(draft).begin();
         return draft.moved();
     }
@@ -111,11 +111,24 @@ public final class SagaMachine<D> {
         return draft.moved();
     }
 
-    private SagaState initial(Instant now) {
+    /// Makes the state of a saga anew from its history. Commands without a reply go out again, with all their attempts
+    /// and a whole deadline. Refused if the definition has local steps or waits, which no topic knows of.
+    ///
+    /// @param saga as it was at its start
+    public Decision replay(Saga<D> saga, SagaHistory history, String operator, String reason, Instant now) {
+        if (!definition.steps().stream().allMatch(step -> definition.sendsCommand(step.name()))) {
+            return new Decision.Refused("%s has local steps or waits, which are not in the log".formatted(definition));
+        }
+        var draft = new Draft<>(definition, copier, saga, initial(history.startedAt(), now), now);
+        return new Replay<>(draft, history)
+                .run(new TimelineEntry(now, TimelineEntry.What.REBUILT, operator, "", reason));
+    }
+
+    private SagaState initial(Instant startedAt, Instant now) {
         var steps = definition.steps().stream()
                 .map(step -> new StepState(step.name(), StepStatus.PENDING))
                 .toList();
         var expiresAt = now.plus(definition.timing().deadline());
-        return new SagaState(steps, List.of(), false, Failure.NONE, now, expiresAt);
+        return new SagaState(steps, List.of(), false, Failure.NONE, startedAt, expiresAt);
     }
 }

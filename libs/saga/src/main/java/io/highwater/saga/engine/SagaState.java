@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Where a saga stands. It waits for the steps of one stage, or it has ended.
@@ -97,6 +99,13 @@ public record SagaState(
             }
         }
         return suspended ? Optional.empty() : Optional.ofNullable(earliest);
+    }
+
+    /// The ids of the awaited commands, which their replies name as the cause.
+    public Set<UUID> awaitedCommands(UUID sagaId) {
+        return awaiting.stream()
+                .map(awaited -> CommandIds.of(sagaId, awaited.leg(), awaited.step()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /// As [SagaDefinition#hasCommand], for an instance that lacks the definition.

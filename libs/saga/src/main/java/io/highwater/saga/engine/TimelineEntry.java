@@ -45,6 +45,8 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         CODE_RAN,
         /// Local code, a function of the definition or a listener of the saga's end threw.
         CODE_FAILED,
-        OPERATOR_SIGNALLED
+        OPERATOR_SIGNALLED,
+        /// Its state was made from its commands and replies, after a restore of the database.
+        REBUILT
     }
 }

@@ -268,6 +268,14 @@ public final class SagaStore {
                 .update();
     }
 
+    /// Deletes a saga that the caller has locked, with its timeline.
+    public void delete(UUID sagaId) {
+        flush();
+        jdbc.sql(tables.in("DELETE FROM saga_instance WHERE saga_id = ?"))
+                .param(sagaId)
+                .update();
+    }
+
     /// Deletes the oldest sagas that ended before then, with their timelines.
     ///
     /// @return how many; fewer than `limit` when none is left

@@ -1,0 +1,112 @@
+package io.highwater.inventory.stock;
+
+import io.highwater.contracts.inventory.InventoryReply;
+import io.highwater.contracts.inventory.StockRejected;
+import io.highwater.contracts.inventory.StockReleased;
+import io.highwater.contracts.inventory.StockReserved;
+import io.highwater.contracts.inventory.StockReturned;
+import io.highwater.inventory.stock.Reservation.State;
+import io.highwater.ledger.CountRepair;
+import io.highwater.ledger.LoggedMessage;
+import io.highwater.ledger.RepairRefusedException;
+import io.highwater.ledger.ReservationEntry;
+import io.highwater.ledger.ReservationRepair;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.participant.SagaSteps;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Use cases of a reconciliation: books what was decided before a restore. No reply is sent. Each returns whether it
+/// has changed something.
+@Component
+public class RepairStock {
+    private final Warehouse warehouse;
+    private final Reservations reservations;
+    private final SagaSteps steps;
+    private final Outbox outbox;
+
+    RepairStock(Warehouse warehouse, Reservations reservations, SagaSteps steps, Outbox outbox) {
+        this.warehouse = warehouse;
+        this.reservations = reservations;
+        this.steps = steps;
+        this.outbox = outbox;
+    }
+
+    @Transactional
+    public boolean handle(ReservationRepair repair) {
+        var to = repair.to();
+        var stored = reservations.findForUpdate(to.orderId());
+        var state = stored.map(it -> ReservationEntry.State.valueOf(it.state().name()))
+                .orElse(ReservationEntry.State.MISSING);
+        if (state == to.state()) {
+            return false;
+        }
+        if (state != repair.from()) {
+            throw new RepairRefusedException("the reservation is %s by now".formatted(state));
+        }
+        var reservation = new Reservation(
+                to.sagaId(), to.orderId(), State.valueOf(to.state().name()), to.quantities(), to.changedAt());
+        // A restore loses a step together with its booking. If all steps are here, a missing row was only deleted.
+        if (restoreSteps(repair.replies()) || repair.replies().isEmpty() || stored.isPresent()) {
+            var nothing = new Reservation(to.sagaId(), to.orderId(), State.RELEASED, Map.of(), to.changedAt());
+            book(stored.orElse(nothing), reservation, to.changedAt());
+        }
+        stored.ifPresentOrElse(old -> old.copy(reservation), () -> reservations.save(reservation));
+        return true;
+    }
+
+    /// Leaves the item's time of count as it is, because the lost shipments are still to be taken off.
+    @Transactional
+    public boolean handle(CountRepair repair) {
+        var isNew = warehouse.create(repair.sku(), 0) > 0;
+        var stock = warehouse.findForUpdate(List.of(repair.sku())).getFirst();
+        var difference = repair.pieces() - stock.onHand() - stock.shipped();
+        if (!stock.countedAt().isBefore(repair.countedAt()) || (!isNew && difference == 0)) {
+            return false;
+        }
+        stock.correct(difference, 0, 0);
+        outbox.append(stock.changed());
+        return true;
+    }
+
+    private void book(Reservation from, Reservation to, Instant at) {
+        var skus = new TreeSet<>(from.quantities().keySet());
+        skus.addAll(to.quantities().keySet());
+        var items = warehouse.findForUpdate(skus);
+        items.forEach(stock -> skus.remove(stock.sku()));
+        if (!skus.isEmpty()) {
+            throw new RepairRefusedException("%s is not known: count it, and repair again".formatted(skus.first()));
+        }
+        for (var stock : items) {
+            var reserved = to.piecesIn(State.RESERVED, stock.sku()) - from.piecesIn(State.RESERVED, stock.sku());
+            var shipped = to.piecesIn(State.SHIPPED, stock.sku()) - from.piecesIn(State.SHIPPED, stock.sku());
+            // A count since then has seen the shelf after these pieces had moved.
+            var isCounted = shipped != 0 && stock.countedAt().isAfter(at);
+            stock.correct(isCounted ? 0 : -shipped, reserved, shipped);
+            outbox.append((isCounted ? stock.counted() : stock.changed())
+                    .withCorrelationId(to.orderId().toString()));
+        }
+    }
+
+    /// Returns whether one of them was lost.
+    private boolean restoreSteps(List<LoggedMessage> replies) {
+        var lost = false;
+        for (var message : replies) {
+            var reply = message.as(InventoryReply.class);
+            lost |= steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
+        }
+        return lost;
+    }
+
+    private static String stepOf(InventoryReply reply) {
+        return switch (reply) {
+            case StockReserved _, StockRejected _ -> ReserveOrders.RESERVE;
+            case StockReleased _ -> ReserveOrders.RELEASE;
+            case StockReturned _ -> ReserveOrders.RETURN;
+        };
+    }
+}

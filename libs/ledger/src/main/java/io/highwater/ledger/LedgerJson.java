@@ -1,0 +1,16 @@
+package io.highwater.ledger;
+
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The JSON of entries, repairs and messages.
+public final class LedgerJson {
+    /// Refuses a field that is null or absent, unless it is an `Optional`. Thread-safe.
+    public static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .build();
+
+    private LedgerJson() {}
+}

@@ -1,0 +1,21 @@
+package io.highwater.ledger;
+
+import java.util.List;
+import java.util.UUID;
+
+/// Applies the events that an order lacks, with their ids and times. They are not announced again.
+public record OrderRepair(UUID orderId, List<LoggedMessage> events) implements Repair {
+    public OrderRepair {
+        events = List.copyOf(events);
+    }
+
+    @Override
+    public String key() {
+        return orderId.toString();
+    }
+
+    @Override
+    public String describe() {
+        return "restore the order from its events";
+    }
+}

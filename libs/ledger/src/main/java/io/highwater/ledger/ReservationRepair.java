@@ -1,0 +1,29 @@
+package io.highwater.ledger;
+
+import java.util.List;
+import java.util.TreeMap;
+
+/// Sets a reservation, and books the difference on the stock of its items.
+///
+/// @param from    the state that it must still have
+/// @param replies are stored, so that a command that comes again is not decided again
+public record ReservationRepair(ReservationEntry.State from, ReservationEntry to, List<LoggedMessage> replies)
+        implements Repair {
+    public ReservationRepair {
+        if (to.state() == ReservationEntry.State.MISSING) {
+            throw new IllegalArgumentException("a repair deletes no reservation");
+        }
+        replies = List.copyOf(replies);
+    }
+
+    @Override
+    public String key() {
+        return to.key();
+    }
+
+    @Override
+    public String describe() {
+        return "change the reservation of %s from %s to %s"
+                .formatted(to.quantities().isEmpty() ? "no items" : new TreeMap<>(to.quantities()), from, to.state());
+    }
+}

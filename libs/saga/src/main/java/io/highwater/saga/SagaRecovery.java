@@ -1,0 +1,122 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.UndecodableMessageException;
+import io.highwater.outbox.UuidV7;
+import io.highwater.saga.engine.Decision;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.Failure;
+import io.highwater.saga.engine.Saga;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaHistory;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Rebuilds a saga that a restore of the database has lost or set back, from its messages. Starting it again would not
+/// do: under a new id, its participants would carry out every step a second time.
+///
+/// Thread-safety: any thread. It joins the caller's transaction, or makes one.
+public final class SagaRecovery {
+    private final Definitions definitions;
+    private final SagaStore store;
+    private final Turns turns;
+    private final PayloadReader payloads;
+    private final TransactionOperations transactions;
+
+    SagaRecovery(
+            Definitions definitions,
+            SagaStore store,
+            Turns turns,
+            PayloadReader payloads,
+            TransactionOperations transactions) {
+        this.definitions = definitions;
+        this.store = store;
+        this.turns = turns;
+        this.payloads = payloads;
+        this.transactions = transactions;
+    }
+
+    /// A saga as its topics have it.
+    ///
+    /// @param data     with which it started
+    /// @param messages its commands and their replies; others do no harm. Of two replies to a command,
+    /// the first counts
+    /// @param failure  see [SagaHistory#failure]
+    public record LoggedSaga(
+            UUID id, String type, String businessKey, Object data, List<Envelope> messages, Failure failure) {}
+
+    /// Stores the state that the messages lead to, and sends the commands that have no reply. A saga that is missing
+    /// gets the highest version of its type. One with the same key and another id is deleted.
+    ///
+    /// @param expected what the stored saga with that key must be like, as of its lock
+    /// @return empty if it is not; a refusal for a definition with local steps or waits
+    /// @throws IllegalArgumentException when the type is not defined
+    public Optional<Decision> rebuild(
+            LoggedSaga saga, Predicate<Optional<StoredSaga>> expected, String operator, String reason) {
+        return transactions.execute(transaction -> {
+            var stored = store.lock(saga.type(), saga.businessKey());
+            if (!expected.test(stored)) {
+                return Optional.empty();
+            }
+            try {
+                var definition = stored.isPresent() ? definitions.toRun(stored.get()) : definitions.newest(saga.type());
+                return Optional.of(replay(definition, saga, stored.orElse(null), operator, reason));
+            } catch (StrandedException | UndecodableMessageException e) {
+                return Optional.of(new Decision.Refused(String.valueOf(e.getMessage())));
+            }
+        });
+    }
+
+    private <D> Decision replay(
+            SagaDefinition<D> definition,
+            LoggedSaga logged,
+            @Nullable StoredSaga stored,
+            String operator,
+            String reason) {
+        var data = definitions.codec(definition).write(logged.data());
+        var saga = new Saga<>(logged.id(), logged.businessKey(), data.copy());
+        var decision = definitions
+                .machine(definition, saga.data(), data.stored())
+                .replay(saga, historyOf(logged), operator, reason, turns.now());
+        if (!(decision instanceof Moved moved)) {
+            return decision;
+        }
+        if (stored != null && stored.id().equals(saga.id())) {
+            turns.store(stored.with(stored.data(), Map.of()), moved);
+            return moved;
+        }
+        if (stored != null) {
+            store.delete(stored.id());
+        }
+        var row = turns.firstRow(definition, saga, data.stored(), moved.state(), "");
+        if (!store.add(row)) {
+            return new Decision.Refused("another saga has just started for " + saga.businessKey());
+        }
+        turns.store(row, moved);
+        return moved;
+    }
+
+    private SagaHistory historyOf(LoggedSaga saga) {
+        var commands = new HashSet<UUID>();
+        var replies = new HashMap<UUID, Object>();
+        for (var envelope : saga.messages()) {
+            commands.add(Mailbox.commandId(envelope.id()));
+            definitions
+                    .vocabulary()
+                    .classOf(envelope.type())
+                    .ifPresent(type -> replies.putIfAbsent(
+                            Mailbox.commandId(envelope.causationId()), payloads.read(envelope, type)));
+        }
+        return new SagaHistory(UuidV7.timeOf(saga.id()), commands, replies, saga.failure());
+    }
+}

@@ -1,0 +1,114 @@
+package io.highwater.payment.credit;
+
+import io.highwater.contracts.payments.PaymentAuthorized;
+import io.highwater.contracts.payments.PaymentCaptured;
+import io.highwater.contracts.payments.PaymentDeclined;
+import io.highwater.contracts.payments.PaymentRefunded;
+import io.highwater.contracts.payments.PaymentReply;
+import io.highwater.contracts.payments.PaymentVoided;
+import io.highwater.contracts.payments.RefundDeclined;
+import io.highwater.ledger.LimitRepair;
+import io.highwater.ledger.LoggedMessage;
+import io.highwater.ledger.PaymentEntry;
+import io.highwater.ledger.PaymentRepair;
+import io.highwater.ledger.RepairRefusedException;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.participant.SagaSteps;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Use cases of a reconciliation: books what was decided before a restore. No limit is checked, and no reply is sent.
+/// Each returns whether it has changed something.
+@Component
+public class RepairPayments {
+    private final Credits credits;
+    private final Payments payments;
+    private final SagaSteps steps;
+    private final Outbox outbox;
+    private final CreditSettings settings;
+
+    RepairPayments(Credits credits, Payments payments, SagaSteps steps, Outbox outbox, CreditSettings settings) {
+        this.credits = credits;
+        this.payments = payments;
+        this.steps = steps;
+        this.outbox = outbox;
+        this.settings = settings;
+    }
+
+    @Transactional
+    public boolean handle(PaymentRepair repair) {
+        var to = repair.to();
+        var stored = payments.findForUpdate(to.orderId());
+        var state =
+                stored.map(it -> PaymentEntry.State.valueOf(it.state().name())).orElse(PaymentEntry.State.MISSING);
+        if (state == to.state()) {
+            return false;
+        }
+        if (state != repair.from()) {
+            throw new RepairRefusedException("the payment is %s by now".formatted(state));
+        }
+        var payment = new Payment(
+                to.sagaId(),
+                to.orderId(),
+                to.userId(),
+                to.amountCents(),
+                Payment.State.valueOf(to.state().name()),
+                to.changedAt());
+        // A restore loses a step together with its booking. If all steps are here, only the row was deleted or edited.
+        // The void of a rejected order may have no step.
+        if (restoreSteps(repair.replies()) || repair.replies().isEmpty() || payment.state() == Payment.State.VOIDED) {
+            var changed = new LinkedHashSet<Credit>();
+            stored.flatMap(old -> book(old, -1)).ifPresent(changed::add);
+            book(payment, 1).ifPresent(changed::add);
+            changed.forEach(credit -> outbox.append(credit.changed().withCorrelationId(repair.key())));
+        }
+        stored.ifPresentOrElse(old -> old.copy(payment), () -> payments.save(payment));
+        return true;
+    }
+
+    @Transactional
+    public boolean handle(LimitRepair repair) {
+        var isNew = credits.findForUpdate(repair.userId()).isEmpty();
+        var credit = credits.findForUpdate(repair.userId(), repair.limitCents());
+        if (!credit.limitSetAt().isBefore(repair.setAt()) || (!isNew && credit.limitCents() == repair.limitCents())) {
+            return false;
+        }
+        credit.limitTo(repair.limitCents(), repair.setAt());
+        outbox.append(credit.changed());
+        return true;
+    }
+
+    /// Empty for a payment that has no customer.
+    private Optional<Credit> book(Payment payment, int sign) {
+        if (payment.userId().isEmpty()) {
+            return Optional.empty();
+        }
+        var credit = credits.findForUpdate(payment.userId(), settings.defaultCredit());
+        credit.book(payment.state(), sign * payment.amountCents());
+        return Optional.of(credit);
+    }
+
+    /// Returns whether one of them was lost.
+    private boolean restoreSteps(List<LoggedMessage> replies) {
+        var lost = false;
+        for (var message : replies) {
+            var reply = message.as(PaymentReply.class);
+            lost |= steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
+        }
+        return lost;
+    }
+
+    private static String stepOf(PaymentReply reply) {
+        return switch (reply) {
+            case PaymentDeclined declined
+            when PayOrders.CAPTURE_REFUSALS.contains(declined.reason()) -> PayOrders.CAPTURE;
+            case PaymentAuthorized _, PaymentDeclined _ -> PayOrders.AUTHORIZE;
+            case PaymentCaptured _ -> PayOrders.CAPTURE;
+            case PaymentVoided _ -> PayOrders.VOID;
+            case PaymentRefunded _, RefundDeclined _ -> PayOrders.REFUND;
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package io.highwater.payment.credit.persistence;
+
+import io.highwater.ledger.CreditEntry;
+import io.highwater.ledger.LedgerType;
+import io.highwater.ledger.LimitRepair;
+import io.highwater.ledger.PaymentEntry;
+import io.highwater.ledger.PaymentRepair;
+import io.highwater.ledger.server.Ledger;
+import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.payment.credit.RepairPayments;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The payments and credits, as `./highwater reconcile` reads and repairs them.
+@Configuration(proxyBeanMethods = false)
+class PaymentLedgers {
+    private static final String PAYMENTS = "SELECT order_id AS key, * FROM payment";
+
+    private static final String CREDITS = """
+        SELECT user_id AS key, * FROM customer, LATERAL (
+            SELECT coalesce(sum(amount_cents) FILTER (WHERE state = 'AUTHORIZED'), 0) AS authorized_in_payments,
+                   coalesce(sum(amount_cents) FILTER (WHERE state = 'CAPTURED'), 0) AS captured_in_payments
+            FROM payment WHERE payment.user_id = customer.user_id) AS sums\
+        """;
+
+    @Bean
+    Ledger<PaymentEntry, PaymentRepair> paymentLedger(JdbcClient jdbc, Expiry paymentExpiry, RepairPayments repairs) {
+        return new Ledger<>(
+                LedgerType.PAYMENTS,
+                selection -> selection.read(jdbc, PAYMENTS, "uuid", PaymentEntry.class),
+                paymentExpiry::keptSince,
+                (repair, _, _) -> repairs.handle(repair));
+    }
+
+    @Bean
+    Ledger<CreditEntry, LimitRepair> creditLedger(JdbcClient jdbc, Expiry paymentExpiry, RepairPayments repairs) {
+        return new Ledger<>(
+                LedgerType.CREDITS,
+                selection -> selection.read(jdbc, CREDITS, "text", CreditEntry.class),
+                paymentExpiry::keptSince,
+                (repair, _, _) -> repairs.handle(repair));
+    }
+}

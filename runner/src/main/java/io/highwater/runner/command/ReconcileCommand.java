@@ -1,0 +1,84 @@
+package io.highwater.runner.command;
+
+import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.reconcile.Reconcile;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "reconcile",
+        header = "Checks that orders, sagas, payments and stock agree, and repairs them after a restore.",
+        description = {
+            "",
+            "It lists each order that disagrees with the log or stands still. Orders under way are no finding.",
+            "Exits with 0 only if it finds nothing, or nothing after its repairs.",
+            ""
+        })
+final class ReconcileCommand extends PlatformCommand {
+    private static final int MAX_REASON_CHARS = 1000;
+
+    @Option(names = "--repair", description = "Shows the repairs that follow from the log, asks, and makes them.")
+    private boolean repair;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "With --repair, does not ask.")
+    private boolean yes;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the audit of each repair.")
+    private String reason = "reconcile --repair";
+
+    @Option(
+            names = "--stalled-after",
+            paramLabel = "SECONDS",
+            converter = WholeNumber.Seconds.class,
+            description = "An order without progress for so long stands still; 120 by default.")
+    private int stalledAfterSeconds = 120;
+
+    @Option(
+            names = "--bootstrap-servers",
+            paramLabel = "LIST",
+            description = "The Kafka cluster, where the data directory does not know it.")
+    private String bootstrapServers = "";
+
+    @Mixin
+    private ServicesUrl url = new ServicesUrl();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (reason.isBlank() || reason.length() > MAX_REASON_CHARS) {
+            throw new PlatformException("--reason takes 1 to %s characters".formatted(MAX_REASON_CHARS));
+        }
+        var reconcile = new Reconcile(
+                url.addresses(highwater()), cluster(), Duration.ofSeconds(stalledAfterSeconds), System.out);
+        return repair ? reconcile.repair(reason, count -> yes || agrees(count)) : reconcile.check();
+    }
+
+    private Map<String, Object> cluster() {
+        var directory = highwater().directory();
+        // With another platform's log, a repair would book that platform's orders here.
+        if (url.isGiven(highwater()) && KafkaCluster.of(bootstrapServers).isEmpty()) {
+            throw new PlatformException("with --url, name the same platform's cluster by --bootstrap-servers");
+        }
+        var servers =
+                url.isGiven(highwater()) || directory.isNew() ? KafkaCluster.of(bootstrapServers) : bootstrapServers;
+        var client = directory.kafkaClient(
+                servers.isEmpty() ? highwater().ports() : highwater().ports().withBootstrapServers(servers));
+        if (servers.equals(KafkaCluster.OF_CONTAINERS)) {
+            client.putAll(directory.secrets().kafkaLogin());
+        }
+        return client;
+    }
+
+    private static boolean agrees(long count) {
+        var answer = IO.readln("Make these %s repairs? [y/N] ".formatted(count));
+        var agrees = answer != null && answer.strip().matches("(?i)y|yes");
+        if (!agrees) {
+            System.out.println("They are not made. --yes makes them without asking.");
+        }
+        return agrees;
+    }
+}

@@ -1,0 +1,47 @@
+package io.highwater.runner.reconcile;
+
+import io.highwater.ledger.LedgerJson;
+import io.highwater.runner.reconcile.rules.Subject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import tools.jackson.databind.JsonNode;
+
+/// Repairs in their order, in a file: what is sent is what the operator has seen. Not thread-safe.
+final class RepairPlan {
+    private final Path file;
+    private long size;
+
+    /// @param refusal of its last attempt; empty before the first
+    record Step(Subject subject, String ledger, JsonNode repair, String refusal) {}
+
+    interface Visitor {
+        void visit(Step step) throws InterruptedException;
+    }
+
+    RepairPlan(TempFolder folder) throws IOException {
+        file = folder.newFile();
+    }
+
+    long size() {
+        return size;
+    }
+
+    void add(Step step) {
+        try {
+            Files.writeString(file, LedgerJson.MAPPER.writeValueAsString(step) + "\n", StandardOpenOption.APPEND);
+            size++;
+        } catch (IOException e) {
+            throw TempFolder.failure(e);
+        }
+    }
+
+    void forEach(Visitor visitor) throws IOException, InterruptedException {
+        try (var lines = Files.newBufferedReader(file)) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                visitor.visit(LedgerJson.MAPPER.readValue(line, Step.class));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/// `./highwater reconcile`: reads the log and the ledgers, joins them on disk, and sends repairs. Start at `Reconcile`.
+@NullMarked
+package io.highwater.runner.reconcile;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,22 @@
+package io.highwater.runner.reconcile.rules;
+
+import io.highwater.ledger.Entry;
+import io.highwater.ledger.LedgerType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// All that is known of one subject.
+///
+/// @param records of an order, as each partition orders them
+/// @param setting the last one of a customer or an item
+public record Evidence(
+        Subject subject, List<LogRecord> records, Optional<Setting> setting, Map<LedgerType<?, ?>, Entry> entries) {
+    public Evidence with(Map<LedgerType<?, ?>, Entry> current) {
+        return new Evidence(subject, records, setting, current);
+    }
+
+    <E extends Entry> Optional<E> entry(LedgerType<E, ?> ledger) {
+        return Optional.ofNullable(ledger.entry().cast(entries.get(ledger)));
+    }
+}

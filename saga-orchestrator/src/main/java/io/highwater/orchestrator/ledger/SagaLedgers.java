@@ -1,0 +1,65 @@
+package io.highwater.orchestrator.ledger;
+
+import io.highwater.ledger.LedgerType;
+import io.highwater.ledger.SagaEntry;
+import io.highwater.ledger.SagaRepair;
+import io.highwater.ledger.server.Ledger;
+import io.highwater.ledger.server.Selection;
+import io.highwater.orchestrator.order.OrderSaga;
+import io.highwater.orchestrator.order.RepairSaga;
+import io.highwater.orchestrator.order.ReturnSaga;
+import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.saga.SagaRecovery;
+import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.store.SagaViews;
+import java.util.List;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The sagas of orders and of returns, as `./highwater reconcile` reads and repairs them.
+@Configuration(proxyBeanMethods = false)
+class SagaLedgers {
+    private final JdbcClient jdbc;
+    private final SagaViews views;
+    private final Expiry expiry;
+
+    SagaLedgers(JdbcClient jdbc, SagaViews views, Expiry highwaterSagaExpiry) {
+        this.jdbc = jdbc;
+        this.views = views;
+        this.expiry = highwaterSagaExpiry;
+    }
+
+    @Bean
+    Ledger<SagaEntry, SagaRepair> orderSagaLedger(Sagas sagas, SagaRecovery recovery) {
+        return new Ledger<>(
+                LedgerType.ORDER_SAGAS,
+                selection -> read(OrderSaga.TYPE, selection),
+                expiry::keptSince,
+                new RepairSaga(sagas, views, recovery)::ofOrder);
+    }
+
+    @Bean
+    Ledger<SagaEntry, SagaRepair> returnSagaLedger(Sagas sagas, SagaRecovery recovery) {
+        return new Ledger<>(
+                LedgerType.RETURN_SAGAS,
+                selection -> read(ReturnSaga.TYPE, selection),
+                expiry::keptSince,
+                new RepairSaga(sagas, views, recovery)::ofReturn);
+    }
+
+    private List<SagaEntry> read(String type, Selection selection) {
+        // Enough for a saga that has ended, as nearly all have.
+        var query = """
+            SELECT business_key AS key, business_key AS order_id, saga_id, status AS state, step,
+                status = 'REJECTED' AS failed, '[]'::json AS awaited_commands
+            FROM saga_instance WHERE type = '%s'\
+            """.formatted(type);
+        return selection.read(jdbc, query, "text", SagaEntry.class).stream()
+                .map(row -> SagaStatus.valueOf(row.state()).isFinal()
+                        ? row
+                        : views.get(type, row.key()).map(RepairSaga::entryOf).orElse(row))
+                .toList();
+    }
+}

@@ -1,0 +1,153 @@
+package io.highwater.orchestrator.order;
+
+import io.highwater.contracts.inventory.ReleaseStock;
+import io.highwater.contracts.orders.CancellationRequested;
+import io.highwater.contracts.orders.OrderPlaced;
+import io.highwater.contracts.orders.OrderRejected;
+import io.highwater.contracts.orders.OrderReturned;
+import io.highwater.contracts.orders.OrderShipped;
+import io.highwater.contracts.orders.RejectOrder;
+import io.highwater.contracts.orders.RejectReturn;
+import io.highwater.contracts.orders.ReturnRejected;
+import io.highwater.contracts.payments.VoidPayment;
+import io.highwater.ledger.LoggedMessage;
+import io.highwater.ledger.RepairRefusedException;
+import io.highwater.ledger.SagaEntry;
+import io.highwater.ledger.SagaRepair;
+import io.highwater.outbox.Envelope;
+import io.highwater.saga.SagaRecovery;
+import io.highwater.saga.SagaRecovery.LoggedSaga;
+import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.Decision;
+import io.highwater.saga.engine.Failure;
+import io.highwater.saga.engine.Operation;
+import io.highwater.saga.store.SagaViews;
+import io.highwater.saga.store.StoredSaga;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/// Use cases of a reconciliation, for the saga of an order and that of its return. Each returns whether it has changed
+/// something.
+public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
+    /// What the messages of a repair say about a saga of one type.
+    private record Facts(String type, Object data, Failure failure, boolean hasEnded) {}
+
+    public static SagaEntry entryOf(StoredSaga saga) {
+        var state = saga.state();
+        return new SagaEntry(
+                UUID.fromString(saga.businessKey()),
+                saga.id(),
+                state.status().name(),
+                state.status().isFinal()
+                        ? ""
+                        : state.awaitingByUrgency().getFirst().step(),
+                !state.failure().equals(Failure.NONE),
+                state.awaitedCommands(saga.id()));
+    }
+
+    public boolean ofOrder(SagaRepair repair, String operator, String reason) {
+        var placed = first(repair, OrderPlaced.class)
+                .orElseThrow(() -> new RepairRefusedException("the saga needs its OrderPlaced"));
+        var cancellation = first(repair, CancellationRequested.class).map(OrderSaga::why);
+        // A compensation does not say why it is sent.
+        var presumed = has(repair, ReleaseStock.class) || has(repair, VoidPayment.class)
+                ? cancellation
+                        .map(why -> new Failure(Failure.CANCELLED, why))
+                        .orElse(new Failure(Failure.TIMED_OUT, "it was being compensated before a restore"))
+                : Failure.NONE;
+        var failure = first(repair, OrderRejected.class)
+                .map(it -> new Failure(it.reason(), it.detail()))
+                .or(() -> first(repair, RejectOrder.class).map(it -> new Failure(it.reason(), it.detail())))
+                .orElse(presumed);
+        var hasEnded = has(repair, OrderShipped.class) || has(repair, OrderRejected.class);
+        var changed =
+                apply(repair, new Facts(OrderSaga.TYPE, PlacedOrder.of(placed), failure, hasEnded), operator, reason);
+        if (changed && !hasEnded) {
+            cancellation.ifPresent(why -> sagas.cancel(OrderSaga.TYPE, repair.key(), why));
+        }
+        return changed;
+    }
+
+    public boolean ofReturn(SagaRepair repair, String operator, String reason) {
+        var failure = first(repair, ReturnRejected.class)
+                .map(it -> new Failure(it.reason(), it.detail()))
+                .or(() -> first(repair, RejectReturn.class).map(it -> new Failure(it.reason(), it.detail())))
+                .orElse(Failure.NONE);
+        var hasEnded = has(repair, OrderReturned.class) || has(repair, ReturnRejected.class);
+        return apply(
+                repair,
+                new Facts(ReturnSaga.TYPE, new ReturnedOrder(repair.orderId()), failure, hasEnded),
+                operator,
+                reason);
+    }
+
+    private boolean apply(SagaRepair repair, Facts facts, String operator, String reason) {
+        return switch (repair.action()) {
+            case START -> start(repair, facts);
+            case REBUILD -> rebuild(repair, facts, operator, reason);
+            // A saga that has moved on refuses it.
+            case RETRY ->
+                repair.from()
+                        .flatMap(saga -> sagas.operate(
+                                saga.sagaId(), new Operation(Operation.Action.RETRY, saga.step(), operator, reason)))
+                        .filter(Decision.Moved.class::isInstance)
+                        .isPresent();
+        };
+    }
+
+    private boolean start(SagaRepair repair, Facts facts) {
+        var isMissing = views.get(facts.type(), repair.key()).isEmpty();
+        if (isMissing) {
+            sagas.start(facts.type(), repair.key(), facts.data());
+        }
+        return isMissing;
+    }
+
+    private boolean rebuild(SagaRepair repair, Facts facts, String operator, String reason) {
+        var messages = repair.messages().stream().map(RepairSaga::envelopeOf).toList();
+        var logged = new LoggedSaga(
+                repair.sagaId().orElseThrow(), facts.type(), repair.key(), facts.data(), messages, facts.failure());
+        // A saga that has moved since the check may know more than these messages, but not if they have its end.
+        Predicate<Optional<StoredSaga>> expected = stored -> stored.map(RepairSaga::entryOf)
+                        .equals(repair.from())
+                || (facts.hasEnded()
+                        && stored.filter(it -> !it.state().status().isFinal()).isPresent());
+        var decision = recovery.rebuild(logged, expected, operator, reason);
+        if (decision.orElse(null) instanceof Decision.Refused(var why)) {
+            throw new RepairRefusedException(why);
+        }
+        return decision.isPresent();
+    }
+
+    /// With what a rebuild reads of it.
+    private static Envelope envelopeOf(LoggedMessage message) {
+        var payload = message.payload().getBytes(StandardCharsets.UTF_8);
+        return new Envelope(
+                message.id().toString(),
+                message.type(),
+                "",
+                "",
+                message.time(),
+                "",
+                message.causationId(),
+                "",
+                "",
+                payload,
+                "",
+                0,
+                0);
+    }
+
+    private static boolean has(SagaRepair repair, Class<?> type) {
+        return repair.messages().stream().anyMatch(message -> message.is(type));
+    }
+
+    private static <T> Optional<T> first(SagaRepair repair, Class<T> type) {
+        return repair.messages().stream()
+                .filter(message -> message.is(type))
+                .findFirst()
+                .map(message -> message.as(type));
+    }
+}
