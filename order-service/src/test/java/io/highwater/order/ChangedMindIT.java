@@ -132,6 +132,23 @@ class ChangedMindIT {
     }
 
     @Test
+    void aChangeThatARestoreHasLostIsAnnouncedUnderTheSameId() {
+        saga.confirm(id);
+        jdbc.sql("DELETE FROM order_history WHERE order_id = ? AND status = 'CONFIRMED'")
+                .param(id)
+                .update();
+        jdbc.sql("UPDATE orders SET status = 'PENDING' WHERE id = ?").param(id).update();
+
+        saga.confirm(id);
+
+        var ids = jdbc.sql("SELECT id FROM outbox_event WHERE subject = ? AND type = 'OrderConfirmed.v1'")
+                .param(id.toString())
+                .query(UUID.class)
+                .list();
+        assertThat(ids).hasSize(2).containsOnly(ids.getFirst());
+    }
+
+    @Test
     void onlyAShippedOrderCanComeBack() throws Exception {
         var pending = ask("return", "");
         saga.reject(id, "OUT_OF_STOCK", "");

@@ -82,6 +82,8 @@ class AccessIT {
         "saga-orchestrator, POST /sagas/0198c0de-0000-7000-8000-000000000000/compensate",
         "notification-service, POST /dlq/redrive",
         "notification-service, GET /providers/SMS/messages",
+        "order-service, GET /ledgers/orders",
+        "payment-service, POST /ledgers/payments/repairs",
         "inventory-service, PUT /stock/book",
         "payment-service, PUT /customers/alice/credit",
         "order-insights, GET /insights",

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import org.postgresql.PGConnection;
 
 /// The rows of a database at one moment, as `pg_dump --data-only` takes them; the bundled PostgreSQL lacks that
-/// program. The outbox is left out, so the relay streams on. Its own tests show how it heals after a restore.
+/// program. Left out are two tables that idle services write, and the outbox: the relay has its own tests of a restore.
 record Dump(Platform platform, String database, Map<String, String> tables) {
     static Dump of(Platform platform, String database) throws SQLException, IOException {
         var names = platform.rows(
                 database,
-                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename NOT LIKE 'outbox%'");
+                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^outbox|^inbox_position|^saga_route'");
         var tables = new TreeMap<String, String>();
         try (var connection = platform.database(database)) {
             connection.setAutoCommit(false);
@@ -40,6 +40,9 @@ record Dump(Platform platform, String database, Map<String, String> tables) {
                         .unwrap(PGConnection.class)
                         .getCopyAPI()
                         .copyIn("COPY %s FROM STDIN".formatted(table.getKey()), new StringReader(table.getValue()));
+            }
+            if (database.equals("sagas")) { // as docs/restore.md says
+                statement.execute("UPDATE saga_instance SET wake_at = now() + '1 hour' WHERE wake_at IS NOT NULL");
             }
             connection.commit();
         }

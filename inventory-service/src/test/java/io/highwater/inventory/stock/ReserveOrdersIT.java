@@ -6,8 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.inventory.ReserveStock;
 import io.highwater.contracts.inventory.StockLine;
+import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.persistence.OldReservations;
+import io.highwater.ledger.CountRepair;
+import io.highwater.ledger.LedgerJson;
+import io.highwater.ledger.LoggedMessage;
+import io.highwater.ledger.ReservationEntry;
+import io.highwater.ledger.ReservationRepair;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.UuidV7;
@@ -365,6 +371,32 @@ class ReserveOrdersIT {
                         .query(String.class)
                         .list())
                 .containsExactly("0", "3", "0");
+    }
+
+    @Test
+    void aLostShipmentThatDoesNotFitWaitsForACountAndLeavesItAsItIs(@Autowired RepairStock repairs) {
+        var shipped =
+                new ReservationEntry(order, saga, Map.of(sku, 12), ReservationEntry.State.SHIPPED, stock().countedAt());
+        var repair = new ReservationRepair(
+                ReservationEntry.State.MISSING, shipped, List.of(logged(new StockReserved(saga, order))));
+        assertThatThrownBy(() -> repairs.handle(repair)).hasMessageContaining("oversold by 2");
+
+        countStock.handle(sku, 4);
+
+        assertThat(repairs.handle(repair)).isTrue();
+        assertThat(repairs.handle(repair)).isFalse();
+        assertThat(repairs.handle(new CountRepair(sku, 99, shipped.changedAt())))
+                .isFalse();
+        assertStock(4, 0, 12);
+    }
+
+    private static LoggedMessage logged(Object reply) {
+        return new LoggedMessage(
+                UUID.randomUUID(),
+                reply.getClass().getSimpleName() + ".v1",
+                "",
+                Instant.EPOCH,
+                LedgerJson.MAPPER.writeValueAsString(reply));
     }
 
     private Demand demand(int quantity) {

@@ -23,7 +23,7 @@ public record ReservationRepair(ReservationEntry.State from, ReservationEntry to
 
     @Override
     public String describe() {
-        return "change the reservation of %s from %s to %s"
-                .formatted(to.quantities().isEmpty() ? "no items" : new TreeMap<>(to.quantities()), from, to.state());
+        var items = to.quantities().isEmpty() ? "" : " of " + new TreeMap<>(to.quantities());
+        return "change the reservation%s from %s to %s".formatted(items, from, to.state());
     }
 }

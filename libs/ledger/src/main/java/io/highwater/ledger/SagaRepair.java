@@ -18,7 +18,7 @@ public record SagaRepair(
         START,
         /// It lacks what the log has.
         REBUILD,
-        /// It waits for a service that needed a repair.
+        /// Its command may be a dead letter, and its next attempt minutes away.
         RETRY
     }
 
@@ -27,6 +27,10 @@ public record SagaRepair(
             throw new IllegalArgumentException("a sagaId is needed for REBUILD, and only for that");
         }
         messages = List.copyOf(messages);
+    }
+
+    public static SagaRepair retry(SagaEntry saga) {
+        return new SagaRepair(saga.orderId(), Action.RETRY, Optional.of(saga), Optional.empty(), List.of());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.highwater.order.ordering;
 
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.UuidV7;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.UUID;
@@ -28,27 +28,29 @@ public class ChangeOrder {
 
     @Transactional
     public void confirm(UUID id) {
-        change(id, order -> order.confirm(clock.instant(), UuidV7.next(clock)));
+        change(id, order -> order.confirm(clock.instant(), eventId(id, OrderStatus.CONFIRMED)));
     }
 
     @Transactional
     public void ship(UUID id) {
-        change(id, order -> order.ship(trackingNumberOf(id), clock.instant(), UuidV7.next(clock)));
+        change(id, order -> order.ship(trackingNumberOf(id), clock.instant(), eventId(id, OrderStatus.SHIPPED)));
     }
 
     @Transactional
     public void reject(UUID id, String reason, String detail) {
-        change(id, order -> order.reject(reason, detail, clock.instant(), UuidV7.next(clock)));
+        change(id, order -> order.reject(reason, detail, clock.instant(), eventId(id, OrderStatus.REJECTED)));
     }
 
     @Transactional
     public void completeReturn(UUID id) {
-        change(id, order -> order.completeReturn(clock.instant(), UuidV7.next(clock)));
+        change(id, order -> order.completeReturn(clock.instant(), eventId(id, OrderStatus.RETURNED)));
     }
 
     @Transactional
     public void rejectReturn(UUID id, String reason, String detail) {
-        change(id, order -> order.rejectReturn(reason, detail, clock.instant(), UuidV7.next(clock)));
+        change(
+                id,
+                order -> order.rejectReturn(reason, detail, clock.instant(), eventId(id, OrderStatus.RETURN_REJECTED)));
     }
 
     private void change(UUID id, Function<Order, Transition> command) {
@@ -67,6 +69,13 @@ public class ChangeOrder {
 
     private void announce(Order order, Change change) {
         announcements.announce(change.eventId(), order.eventOf(change));
+    }
+
+    /// An order that a restore has set back announces its change under the same id, so no customer hears of it twice.
+    /// It begins as the order's does, with the time, which keeps the indexes of the inboxes compact.
+    private static UUID eventId(UUID orderId, OrderStatus status) {
+        var digest = UUID.nameUUIDFromBytes((orderId + "/" + status).getBytes(StandardCharsets.UTF_8));
+        return new UUID(orderId.getMostSignificantBits(), digest.getLeastSignificantBits());
     }
 
     /// The random end of the id; its start is the time, the same for orders placed together.

@@ -188,7 +188,13 @@ public class Order extends Aggregate<UUID> {
         };
     }
 
-    /// For a request that a restore has lost. The order may have ended since.
+    private Answer no(String why, Alternative alternative) {
+        return new Answer.Refused(state.status(), why, alternative);
+    }
+
+    // ---- what a restore has done to it
+
+    /// Takes a request that was lost. The order may have ended since.
     ///
     /// @return false if it has one
     boolean restore(Cancellation request) {
@@ -199,8 +205,12 @@ public class Order extends Aggregate<UUID> {
         return isLost;
     }
 
-    private Answer no(String why, Alternative alternative) {
-        return new Answer.Refused(state.status(), why, alternative);
+    /// For an order that the log has confirmed. A restored saga that is past its deadline rejects it all the same.
+    void withdrawRejection() {
+        if (state() instanceof Rejected) {
+            history.remove(changeTo(OrderStatus.REJECTED));
+            state = StateColumns.of(new Pending());
+        }
     }
 
     // ---- what it is like

@@ -74,7 +74,10 @@ public class RepairOrder {
             case OrderPlaced _ -> false;
             case CancellationRequested it -> order.restore(new Cancellation(it.reason(), it.requestedAt(), id));
             case OrderRejected it -> isChange(order.reject(it.reason(), it.detail(), it.rejectedAt(), id));
-            case OrderConfirmed it -> isChange(order.confirm(it.confirmedAt(), id));
+            case OrderConfirmed it -> {
+                order.withdrawRejection();
+                yield isChange(order.confirm(it.confirmedAt(), id));
+            }
             case OrderShipped it -> isChange(order.ship(it.trackingNumber(), it.shippedAt(), id));
             case ReturnRequested it -> order.giveBack(it.reason(), it.requestedAt(), id) instanceof Answer.Accepted;
             case OrderReturned it -> isChange(order.completeReturn(it.returnedAt(), id));

@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.payments.AuthorizePayment;
 import io.highwater.contracts.payments.CapturePayment;
+import io.highwater.contracts.payments.PaymentAuthorized;
+import io.highwater.contracts.payments.PaymentCaptured;
+import io.highwater.ledger.LedgerJson;
+import io.highwater.ledger.LoggedMessage;
+import io.highwater.ledger.PaymentEntry;
+import io.highwater.ledger.PaymentRepair;
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
@@ -17,6 +23,7 @@ import io.highwater.testing.sql.Trips;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -349,6 +356,37 @@ class PayOrdersIT {
         orders.authorize(saga, order, stranger, 1_000_000);
 
         assertThat(credits.findById(stranger).orElseThrow().availableCents()).isZero();
+    }
+
+    @Test
+    void aRepairBooksOnceAndItsCommandsAreNotDecidedAgain(@Autowired RepairPayments repairs) {
+        var replies = List.of(
+                logged(new PaymentAuthorized(saga, order, 1500)), logged(new PaymentCaptured(saga, order, 1500)));
+        var repair = new PaymentRepair(
+                PaymentEntry.State.MISSING,
+                new PaymentEntry(order, saga, user, 1500, PaymentEntry.State.CAPTURED, Instant.now()),
+                replies);
+
+        assertThat(repairs.handle(repair)).isTrue();
+        assertThat(repairs.handle(repair)).isFalse();
+        jdbc.sql("DELETE FROM payment WHERE order_id = ?").param(order).update();
+        assertThat(repairs.handle(repair)).isTrue();
+        orders.authorize(saga, order, user, 1500);
+
+        assertCredit(1000, 0, 1500);
+        assertThat(column("id")).containsExactly(replies.getFirst().id().toString());
+
+        orders.refund(saga, order);
+        assertThatThrownBy(() -> repairs.handle(repair)).hasMessage("the payment is REFUNDED by now");
+    }
+
+    private static LoggedMessage logged(Object reply) {
+        return new LoggedMessage(
+                UUID.randomUUID(),
+                reply.getClass().getSimpleName() + ".v1",
+                "",
+                Instant.EPOCH,
+                LedgerJson.MAPPER.writeValueAsString(reply));
     }
 
     private Credit credit() {

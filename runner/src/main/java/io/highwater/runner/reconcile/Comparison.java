@@ -48,6 +48,7 @@ public final class Comparison {
     /// @throws PlatformException when a service or the cluster is down
     public long run(Duration stalledAfter, BiConsumer<Subject, Finding> findings) throws InterruptedException {
         ledgers.requireServices();
+        progress.restart();
         var stalledBefore = Instant.now().minus(stalledAfter);
         try (var file = new EvidenceFile()) {
             log.readInto(file);

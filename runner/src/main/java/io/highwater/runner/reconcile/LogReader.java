@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -78,9 +79,15 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
                 + left.values().stream()
                         .mapToLong(range -> range.end() - range.start())
                         .sum());
+        var shortened = new HashMap<>(left);
+        shortened.values().removeIf(range -> range.start() == 0);
+        var firstTimes = new LongSummaryStatistics();
         while (!left.isEmpty()) {
             var before = left;
             left = scan.read(before, record -> {
+                if (shortened.remove(new TopicPartition(record.topic(), record.partition())) != null) {
+                    firstTimes.accept(record.timestamp());
+                }
                 visitor.accept(record);
                 progress.advance();
                 return true;
@@ -88,6 +95,11 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
             if (left.equals(before)) {
                 throw new PlatformException("the log cannot be read: no answer for " + left.keySet());
             }
+        }
+        if (firstTimes.getCount() > 0 || !shortened.isEmpty()) {
+            var before = firstTimes.getCount() > 0 ? " from before " + Instant.ofEpochMilli(firstTimes.getMax()) : "";
+            progress.note("The log has deleted records%s. Orders of that time are compared between the services only."
+                    .formatted(before));
         }
     }
 

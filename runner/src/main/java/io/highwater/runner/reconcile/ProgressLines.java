@@ -16,6 +16,15 @@ final class ProgressLines {
         this.lines = lines;
     }
 
+    /// Stays silent for a whole interval from now.
+    void restart() {
+        lastLineNs = System.nanoTime();
+    }
+
+    void note(String line) {
+        lines.accept(line);
+    }
+
     /// @param what follows the number
     void begin(String what) {
         counted = what;
@@ -25,7 +34,7 @@ final class ProgressLines {
     void advance() {
         count++;
         if (System.nanoTime() - lastLineNs > INTERVAL.toNanos()) {
-            lastLineNs = System.nanoTime();
+            restart();
             lines.accept("... %s %s".formatted(count, counted));
         }
     }

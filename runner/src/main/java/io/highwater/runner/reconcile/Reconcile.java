@@ -58,11 +58,13 @@ public final class Reconcile {
                 if (list(plan) == 0) {
                     return 0;
                 }
-                if (plan.size() == 0 || plan.size() == refused || round == MAX_ROUNDS || !agrees.test(plan.size())) {
+                var hasNews = round == 0 ? plan.size() > 0 : plan.changes() > 0 && plan.changes() != refused;
+                if (!hasNews || round == MAX_ROUNDS || !agrees.test(plan.size())) {
                     return 1;
                 }
                 ledgers.requireServices();
                 hasBegun = true;
+                progress.restart();
                 refused = apply(plan, reason, folder);
                 out.printf("%s repairs are made, and %s refused. Checking again.%n", plan.size() - refused, refused);
             }

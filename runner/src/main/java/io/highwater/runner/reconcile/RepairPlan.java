@@ -1,6 +1,7 @@
 package io.highwater.runner.reconcile;
 
 import io.highwater.ledger.LedgerJson;
+import io.highwater.ledger.SagaRepair;
 import io.highwater.runner.reconcile.rules.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +13,14 @@ import tools.jackson.databind.JsonNode;
 final class RepairPlan {
     private final Path file;
     private long size;
+    private long changes;
 
     /// @param refusal of its last attempt; empty before the first
-    record Step(Subject subject, String ledger, JsonNode repair, String refusal) {}
+    record Step(Subject subject, String ledger, JsonNode repair, String refusal) {
+        boolean isRetry() {
+            return repair.path("action").asString("").equals(SagaRepair.Action.RETRY.name());
+        }
+    }
 
     interface Visitor {
         void visit(Step step) throws InterruptedException;
@@ -28,10 +34,16 @@ final class RepairPlan {
         return size;
     }
 
+    /// Without the retries of sagas, which can be made for ever.
+    long changes() {
+        return changes;
+    }
+
     void add(Step step) {
         try {
             Files.writeString(file, LedgerJson.MAPPER.writeValueAsString(step) + "\n", StandardOpenOption.APPEND);
             size++;
+            changes += step.isRetry() ? 0 : 1;
         } catch (IOException e) {
             throw TempFolder.failure(e);
         }

@@ -32,7 +32,11 @@ import java.util.function.Predicate;
 /// something.
 public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
     /// What the messages of a repair say about a saga of one type.
-    private record Facts(String type, Object data, Failure failure, boolean hasEnded) {}
+    private record Facts(String type, Optional<?> startData, Failure failure, boolean hasEnded) {
+        Object data() {
+            return startData.orElseThrow(() -> new RepairRefusedException("the messages lack the start of the saga"));
+        }
+    }
 
     public static SagaEntry entryOf(StoredSaga saga) {
         var state = saga.state();
@@ -48,8 +52,6 @@ public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
     }
 
     public boolean ofOrder(SagaRepair repair, String operator, String reason) {
-        var placed = first(repair, OrderPlaced.class)
-                .orElseThrow(() -> new RepairRefusedException("the saga needs its OrderPlaced"));
         var cancellation = first(repair, CancellationRequested.class).map(OrderSaga::why);
         // A compensation does not say why it is sent.
         var presumed = has(repair, ReleaseStock.class) || has(repair, VoidPayment.class)
@@ -62,8 +64,11 @@ public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
                 .or(() -> first(repair, RejectOrder.class).map(it -> new Failure(it.reason(), it.detail())))
                 .orElse(presumed);
         var hasEnded = has(repair, OrderShipped.class) || has(repair, OrderRejected.class);
-        var changed =
-                apply(repair, new Facts(OrderSaga.TYPE, PlacedOrder.of(placed), failure, hasEnded), operator, reason);
+        var changed = apply(
+                repair,
+                new Facts(OrderSaga.TYPE, first(repair, OrderPlaced.class).map(PlacedOrder::of), failure, hasEnded),
+                operator,
+                reason);
         if (changed && !hasEnded) {
             cancellation.ifPresent(why -> sagas.cancel(OrderSaga.TYPE, repair.key(), why));
         }
@@ -78,7 +83,7 @@ public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
         var hasEnded = has(repair, OrderReturned.class) || has(repair, ReturnRejected.class);
         return apply(
                 repair,
-                new Facts(ReturnSaga.TYPE, new ReturnedOrder(repair.orderId()), failure, hasEnded),
+                new Facts(ReturnSaga.TYPE, Optional.of(new ReturnedOrder(repair.orderId())), failure, hasEnded),
                 operator,
                 reason);
     }

@@ -34,6 +34,10 @@ class CreditProblemsIT {
         PUT | /customers/x/credit       | {"limitCents": 1e30}          | 400 | limitCents
         PUT | /customers/x/credit       | {"limitCents": "1"}           | 400 | limitCents
         PUT | /customers/x/credit       | {"limitcents": 1}             | 400 | limitcents
+        GET | /ledgers/stock            | ""                            | 404 | name
+        GET | /ledgers/payments?limit=0 | ""                            | 400 | limit
+        POST | /ledgers/payments/lookup | {"keys": []}                  | 400 | keys
+        POST | /ledgers/payments/repairs | {"repair": {}, "operator": "o", "reason": "r"} | 400 | repair
         GET | /payments/not-an-id       | ""                            | 400 | orderId
         GET | /payments/00000000-0000-7000-8000-000000000000 | ""       | 404 | orderId
         """)

@@ -42,7 +42,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /// The messages of an order that count, and its entries. A service that was restored may have decided something a
-/// second time, and differently. Then what the customer was told stands, and otherwise the first reply to a command.
+/// second time, and differently. Then a confirmation stands, because the goods have left; next what else the
+/// customer was told; and otherwise the first reply to a command.
 final class OrderFacts {
     private static final Map<Class<?>, Status> STATUSES = Map.of(
             OrderPlaced.class,
@@ -115,20 +116,30 @@ final class OrderFacts {
     }
 
     /// Whether the ledger has no entry, and its clean-up explains that.
-    boolean isCleanedUp(LedgerType<?, ?> ledger) {
-        return entry(ledger).isEmpty() && placedAt().isBefore(rules.keptSince(ledger));
+    ///
+    /// @param change a message that shows a later change of the entry
+    boolean isCleanedUp(LedgerType<?, ?> ledger, Class<?> change) {
+        var keptSince = rules.keptSince(ledger);
+        return entry(ledger).isEmpty()
+                && placedAt().isBefore(keptSince)
+                && records(change).allMatch(record -> record.message().time().isBefore(keptSince));
     }
 
     Status storedStatus() {
         return entry(LedgerType.ORDERS).map(OrderEntry::status).orElse(Status.MISSING);
     }
 
-    /// The furthest one. It excludes the stored one only if the log has no event for that.
+    /// The furthest one.
     Status loggedStatus() {
-        var candidates = announced.contains(storedStatus()) || storedStatus() == Status.MISSING
-                ? statuses()
-                : announced.stream();
-        return candidates.reduce(Status.MISSING, (furthest, next) -> next.hasReached(furthest) ? next : furthest);
+        return statuses().reduce(Status.MISSING, (furthest, next) -> next.hasReached(furthest) ? next : furthest);
+    }
+
+    /// Whether the first that the customer was told is a rejection.
+    boolean wasRejectedFirst() {
+        return announced.stream()
+                .filter(status -> status != Status.PENDING)
+                .findFirst()
+                .equals(Optional.of(Status.REJECTED));
     }
 
     boolean isPaid() {
@@ -188,8 +199,9 @@ final class OrderFacts {
     ///
     /// @param pivot the reply after which only the success is possible
     private Optional<Status> settle(Status success, Status failure, Class<?> pivot) {
-        var decided = Stream.concat(Stream.of(storedStatus()), announced.stream())
-                .flatMap(status -> Stream.of(success, failure).filter(status::hasReached))
+        var told = Stream.concat(Stream.of(storedStatus()), announced.stream()).toList();
+        var decided = Stream.of(success, failure)
+                .filter(end -> told.stream().anyMatch(status -> status.hasReached(end)))
                 .findFirst()
                 .or(() -> Optional.of(success).filter(_ -> has(pivot)));
         decided.map(status -> OUTCOMES.get(status == success ? failure : success))

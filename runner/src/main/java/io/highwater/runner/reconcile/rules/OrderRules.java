@@ -6,13 +6,12 @@ import io.highwater.contracts.orders.OrderPlaced;
 import io.highwater.ledger.LedgerType;
 import io.highwater.ledger.OrderEntry.Status;
 import io.highwater.ledger.OrderRepair;
-import io.highwater.ledger.SagaEntry;
+import io.highwater.ledger.SagaRepair;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// An order is as far as its events, its parts agree with it, and it does not stand still.
 record OrderRules(OrderFacts facts) {
@@ -22,8 +21,9 @@ record OrderRules(OrderFacts facts) {
     List<Finding> check() {
         var stored = facts.storedStatus();
         var logged = facts.loggedStatus();
-        if (!stored.hasReached(logged) && !logged.hasReached(stored)) {
-            return List.of(Finding.forOperator(LedgerType.ORDERS, behind(stored, logged)));
+        if (facts.wasRejectedFirst() && (stored == Status.CONFIRMED || stored == Status.SHIPPED)) {
+            return List.of(Finding.forOperator(
+                    LedgerType.ORDERS, "the order is %s, but the log has rejected it before".formatted(stored)));
         }
         try {
             var findings = new ArrayList<Finding>();
@@ -43,7 +43,7 @@ record OrderRules(OrderFacts facts) {
     }
 
     private Optional<Finding> ofOrder(Status stored, Status logged) {
-        if (facts.isCleanedUp(LedgerType.ORDERS)) {
+        if (facts.isCleanedUp(LedgerType.ORDERS, OrderPlaced.class)) {
             return Optional.empty();
         }
         if (stored == Status.MISSING && !facts.has(OrderPlaced.class)) {
@@ -69,24 +69,28 @@ record OrderRules(OrderFacts facts) {
     }
 
     private Optional<Finding> standstill() {
-        var saga = Stream.of(LedgerType.ORDER_SAGAS, LedgerType.RETURN_SAGAS)
-                .flatMap(ledger -> facts.entry(ledger).stream())
-                .filter(it -> !it.hasEnded())
-                .findFirst();
-        var standsStill = switch (saga.map(SagaEntry::state).orElse("")) {
-            case "NEEDS_OPERATOR", "SUSPENDED" -> true;
-            case "WAITING" -> false;
-            case "" -> UNDER_WAY.contains(facts.storedStatus()) && facts.isStalled();
-            default -> facts.isStalled();
-        };
-        if (!standsStill) {
-            return Optional.empty();
+        var ledger = facts.entry(LedgerType.RETURN_SAGAS)
+                        .filter(it -> !it.hasEnded())
+                        .isPresent()
+                ? LedgerType.RETURN_SAGAS
+                : LedgerType.ORDER_SAGAS;
+        var saga = facts.entry(ledger).filter(it -> !it.hasEnded()).orElse(null);
+        if (saga == null) {
+            return UNDER_WAY.contains(facts.storedStatus()) && facts.isStalled()
+                    ? Optional.of(Finding.forOperator(ledger, standsStill("no saga runs for it")))
+                    : Optional.empty();
         }
-        var cause = saga.map(it -> "saga %s is %s at %s".formatted(it.sagaId(), it.state(), it.step()))
-                .orElse("no saga runs for it");
-        return Optional.of(Finding.forOperator(
-                LedgerType.ORDERS,
-                "the order stands still in %s since %s: %s"
-                        .formatted(facts.storedStatus(), facts.lastProgress(), cause)));
+        var reason = standsStill("saga %s is %s at %s".formatted(saga.sagaId(), saga.state(), saga.step()));
+        return switch (saga.state()) {
+            case "NEEDS_OPERATOR", "SUSPENDED" -> Optional.of(Finding.forOperator(ledger, reason));
+            case "WAITING" -> Optional.empty();
+            default ->
+                Optional.of(Finding.repairable(ledger, reason, SagaRepair.retry(saga)))
+                        .filter(_ -> facts.isStalled());
+        };
+    }
+
+    private String standsStill(String cause) {
+        return "the order stands still in %s since %s: %s".formatted(facts.storedStatus(), facts.lastProgress(), cause);
     }
 }

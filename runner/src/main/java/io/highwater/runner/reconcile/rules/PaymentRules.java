@@ -7,6 +7,7 @@ import io.highwater.contracts.payments.PaymentDeclined;
 import io.highwater.contracts.payments.PaymentRefunded;
 import io.highwater.contracts.payments.PaymentReply;
 import io.highwater.contracts.payments.PaymentVoided;
+import io.highwater.contracts.payments.VoidPayment;
 import io.highwater.ledger.LedgerType;
 import io.highwater.ledger.OrderEntry.Status;
 import io.highwater.ledger.PaymentEntry;
@@ -20,7 +21,7 @@ import java.util.Set;
 record PaymentRules(OrderFacts facts) {
     /// @param order its status, or `MISSING` to compare with the log alone
     Optional<Finding> check(Status order) {
-        if (facts.isCleanedUp(LedgerType.PAYMENTS)) {
+        if (facts.isCleanedUp(LedgerType.PAYMENTS, PaymentRefunded.class)) {
             return Optional.empty();
         }
         var stored = facts.entry(LedgerType.PAYMENTS);
@@ -50,8 +51,11 @@ record PaymentRules(OrderFacts facts) {
             return State.MISSING;
         } else if (replies.getFirst().is(PaymentDeclined.class)) {
             return State.DECLINED;
-        } else if (facts.has(PaymentVoided.class) || facts.isRejected()) {
+        } else if (facts.has(PaymentVoided.class)) {
             return State.VOIDED;
+        } else if (facts.isRejected()) {
+            // A restored saga does not know of the hold. An operator who has skipped the void may have booked it.
+            return facts.has(AuthorizePayment.class) && !facts.has(VoidPayment.class) ? State.VOIDED : State.MISSING;
         }
         return facts.has(PaymentAuthorized.class) ? State.AUTHORIZED : State.MISSING;
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 record ReservationRules(OrderFacts facts) {
     /// @param order its status, or `MISSING` to compare with the log alone
     Optional<Finding> check(Status order) {
-        if (facts.isCleanedUp(LedgerType.RESERVATIONS)) {
+        if (facts.isCleanedUp(LedgerType.RESERVATIONS, StockReturned.class)) {
             return Optional.empty();
         }
         var stored = facts.entry(LedgerType.RESERVATIONS);
@@ -56,8 +56,11 @@ record ReservationRules(OrderFacts facts) {
             return State.MISSING;
         } else if (replies.getFirst().is(StockRejected.class)) {
             return State.REJECTED;
+        } else if (facts.has(StockReleased.class)) {
+            return State.RELEASED;
         }
-        return facts.has(StockReleased.class) || facts.isRejected() ? State.RELEASED : State.RESERVED;
+        // An operator who has skipped the release may have booked it.
+        return facts.isRejected() ? State.MISSING : State.RESERVED;
     }
 
     /// A shipment has no reply, so the group's offset tells.

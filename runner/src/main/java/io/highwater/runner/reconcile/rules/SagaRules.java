@@ -87,7 +87,7 @@ record SagaRules(OrderFacts facts, Type type) {
     /// @param order      its status, or `MISSING` to compare with the log alone
     /// @param isRepaired whether a participant gets a repair for this order
     Optional<Finding> check(Status order, boolean isRepaired) {
-        if (facts.isCleanedUp(type.ledger())) {
+        if (facts.isCleanedUp(type.ledger(), type.start())) {
             return Optional.empty();
         }
         // Without its start, the log may also have lost the first of two decisions.
@@ -101,15 +101,17 @@ record SagaRules(OrderFacts facts, Type type) {
         if (saga == null) {
             return id.map(it -> rebuild("is missing, but the log has its commands", it))
                     .or(() -> isLostAtItsStart()
-                            ? Optional.of(repair("has not started", Action.START))
+                            ? Optional.of(finding("has not started", Action.START, null))
                             : Optional.empty());
         }
-        // Its command may be a dead letter, and its next attempt minutes away.
         var needsRetry = isRepaired
                 && !saga.hasEnded()
                 && !Set.of("SUSPENDED", "WAITING").contains(saga.state());
         return id.flatMap(it -> deviation(saga, it).map(reason -> rebuild(reason, it)))
-                .or(() -> needsRetry ? Optional.of(repair("waits at " + saga.step(), Action.RETRY)) : Optional.empty());
+                .or(() -> needsRetry
+                        ? Optional.of(Finding.repairable(
+                                type.ledger(), type.name() + " waits at " + saga.step(), SagaRepair.retry(saga)))
+                        : Optional.empty());
     }
 
     private Optional<String> deviation(SagaEntry saga, UUID loggedId) {
@@ -182,10 +184,6 @@ record SagaRules(OrderFacts facts, Type type) {
 
     private Finding rebuild(String reason, UUID sagaId) {
         return finding(reason, Action.REBUILD, sagaId);
-    }
-
-    private Finding repair(String reason, Action action) {
-        return finding(reason, action, null);
     }
 
     private Finding finding(String reason, Action action, @Nullable UUID sagaId) {

@@ -15,31 +15,39 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Databases go back to dumps from the middle of a day of orders, on a secured platform of its own. SQL says whether
+/// Databases go back to dumps from the middle of a day of orders, on the secured platform. SQL says whether
 /// the repair was right. `-Drestore.seed=N` gives another day.
+@ExtendWith(PlatformLifecycle.class)
 @Tag("full")
-class ReconcileIT {
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BackupIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final List<String> USERS = List.of("ann", "ben", "cem", "dora");
-    private static final List<String> SKUS = List.of("book", "lamp", "last-one");
+    private static final List<String> SKUS = List.of("book", "vase", "clock");
     private static final Random RANDOM = new Random(Long.getLong("restore.seed", 1));
 
-    /// By query, its database. No repair may send a message that the customer would hear of, or that decides anything.
+    /// By query, its database.
     private static final Map<String, String> BOOKS = Map.of(
             "SELECT * FROM orders JOIN order_line ON order_id = id", "orders",
             "SELECT order_id, status, changed_at, event_id, rank() OVER (PARTITION BY order_id ORDER BY seq) FROM order_history",
@@ -50,34 +58,24 @@ class ReconcileIT {
             "SELECT user_id, limit_cents, authorized_cents, captured_cents FROM customer", "payments",
             "SELECT saga_id, order_id, user_id, amount_cents, state FROM payment", "payments",
             "SELECT saga_id, step, reply_id, reply FROM saga_step WHERE step <> 'void'", "payments",
-            "SELECT saga_id, type, business_key, status, reason, data, state -> 'steps' FROM saga_instance", "sagas",
-            "SELECT count(*) AS events FROM outbox_event", "orders",
-            "SELECT count(*) AS commands FROM outbox_event", "sagas");
+            "SELECT saga_id, type, business_key, status, reason, data, state -> 'steps' FROM saga_instance", "sagas");
 
-    /// No saga of a dump times out while the test looks at it.
-    private static final Platform PLATFORM = Platform.stopped(
-            Platform.emptyFolder("restore"),
-            700,
-            Map.of(
-                    "HIGHWATER_SAGA_ORDER_DEADLINE", "1h",
-                    "HIGHWATER_SAGA_ORDER_UNDECIDED_FIRST", "1h",
-                    "HIGHWATER_SAGA_ORDER_UNDECIDED_LONGEST", "1h",
-                    "HIGHWATER_SAGA_ORDER_MUSTSUCCEED_FIRST", "1h",
-                    "HIGHWATER_SAGA_ORDER_MUSTSUCCEED_LONGEST", "1h"));
-
+    private static final Platform PLATFORM = Platform.running().secured();
     private static final Map<String, Dump> DUMPS = new HashMap<>();
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @BeforeAll
     static void aDayOfOrders() throws Exception {
-        PLATFORM.up("--light", "--secure", "--brokers=1", "--no-class-archives", "--without=console,order-insights");
+        PLATFORM.rows(
+                "orders",
+                "INSERT INTO price VALUES ('vase', 4999), ('clock', 999) ON CONFLICT DO NOTHING RETURNING sku");
         var shop = Shop.of(PLATFORM);
         supply(shop, 1);
         order(shop, 12);
         settle();
         returnSome(shop);
-        for (var database : List.of("orders", "inventory", "payments", "sagas", "notifications")) {
+        for (var database : List.of("orders", "inventory", "payments", "sagas")) {
             order(shop, 2);
             DUMPS.put(database, Dump.of(PLATFORM, database));
         }
@@ -96,21 +94,17 @@ class ReconcileIT {
         settle();
     }
 
-    @AfterAll
-    static void stop() {
-        PLATFORM.close();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "orders, 'the order is MISSING, but the log says RETURNED'",
         "inventory, 'the reservation is MISSING, but the log says RETURNED'",
         "payments, 'the payment is MISSING, but the log says REFUNDED'",
         "sagas, the saga of the return is missing",
-        "orders inventory payments sagas notifications, its last count is lost"
+        "orders inventory payments sagas, its last count is lost"
     })
     void theDamageIsFoundAndTheBooksAreAsBefore(String databases, String finding) throws Exception {
         var before = books();
+        var sent = sent();
         for (var database : databases.split(" ", -1)) {
             DUMPS.get(database).restore();
         }
@@ -120,7 +114,8 @@ class ReconcileIT {
 
         assertThat(said()).contains(finding);
         assertThat(exitCode).as(said()).isZero();
-        assertThat(books()).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(changesSince(before)).isEmpty();
+        assertThat(sent()).isEqualTo(sent);
         assertThat(PLATFORM.rows(databases.split(" ", -1)[0], "SELECT DISTINCT reason FROM ledger_repair"))
                 .containsExactly("restored");
     }
@@ -132,8 +127,8 @@ class ReconcileIT {
         var damaged = books();
         var services = services();
         var isDown = new AtomicBoolean();
-        var withoutInventory = reconcile(
-                service -> services.of(isDown.get() && service.equals(Ports.INVENTORY) ? Ports.CONSOLE : service));
+        var withoutInventory = reconcile(service ->
+                isDown.get() && service.equals(Ports.INVENTORY) ? "http://localhost:1" : services.of(service));
 
         assertThat(withoutInventory.check()).isEqualTo(1);
         assertThatThrownBy(() -> withoutInventory.repair("restored", _ -> !isDown.getAndSet(true)))
@@ -154,10 +149,50 @@ class ReconcileIT {
         var again = PLATFORM.runner(TIMEOUT, "reconcile", "--repair", "--yes");
 
         assertThat(again.exitCode()).as(again.output()).isZero();
-        assertThat(books()).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(changesSince(before)).isEmpty();
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
+    void aShippedOrderThatItsRestoredSagaHasRejectedIsShippedAgain() throws Exception {
+        var shop = Shop.of(PLATFORM);
+        var dumps = new ArrayList<Dump>();
+        String order;
+        String saga;
+        try (var inventory = PLATFORM.database("inventory");
+                var lock = inventory.createStatement()) {
+            inventory.setAutoCommit(false);
+            lock.execute("SELECT FROM item WHERE sku = 'book' FOR UPDATE");
+            order = shop.place("alice", "book", 1);
+            saga = await().atMost(TIMEOUT)
+                    .until(() -> shop.client().saga(order), it -> it.has("sagaId"))
+                    .path("sagaId")
+                    .asString();
+            for (var database : List.of("orders", "inventory", "payments", "sagas")) {
+                dumps.add(Dump.of(PLATFORM, database));
+            }
+        }
+        settle();
+        var before = books();
+        for (var dump : dumps) {
+            dump.restore();
+        }
+        PLATFORM.rows("sagas", """
+            UPDATE saga_instance SET wake_at = started_at, state = regexp_replace(state::text, '[0-9]{4}(-..-..T)', '2000\\1', 'g')::jsonb
+            WHERE saga_id = '%s' RETURNING saga_id\
+            """.formatted(saga));
+        shop.awaitStatus(order, "REJECTED");
+        settle();
+
+        var exitCode = reconcile(services()).repair("restored", _ -> true);
+
+        assertThat(said()).contains("the order is REJECTED, but the log says SHIPPED");
+        assertThat(exitCode).as(said()).isZero();
+        assertThat(changesSince(before)).isEmpty();
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
     void ordersUnderWayAreNoFinding() throws Exception {
         var shop = Shop.of(PLATFORM);
         var load = new FutureTask<>(() -> {
@@ -193,17 +228,31 @@ class ReconcileIT {
         return Addresses.in(PLATFORM.directory());
     }
 
-    private static List<String> books() throws SQLException {
-        var rows = new ArrayList<String>();
+    private static Set<String> books() throws SQLException {
+        var rows = new HashSet<String>();
         for (var book : BOOKS.entrySet()) {
             PLATFORM.rows(book.getValue(), book.getKey()).forEach(row -> rows.add(book.getValue() + " " + row));
         }
-        return rows.stream().sorted().toList();
+        return rows;
+    }
+
+    private static List<String> changesSince(Set<String> before) throws SQLException {
+        var now = books();
+        return Stream.concat(
+                        before.stream().filter(row -> !now.contains(row)).map("lost: "::concat),
+                        now.stream().filter(row -> !before.contains(row)).map("new: "::concat))
+                .toList();
+    }
+
+    /// The numbers of events that customers hear of, and of commands.
+    private static List<List<String>> sent() throws SQLException {
+        var query = "SELECT count(*) FROM outbox_event";
+        return List.of(PLATFORM.rows("orders", query), PLATFORM.rows("sagas", query));
     }
 
     private static void supply(Shop shop, int times) throws InterruptedException {
-        shop.client().setStock("lamp", 4 * times);
-        shop.client().setStock("last-one", 3 * times);
+        shop.client().setStock("vase", 4 * times);
+        shop.client().setStock("clock", 3 * times);
         for (var user : USERS) {
             shop.client().setCredit(user, times * RANDOM.nextLong(8_000, 12_000));
         }
