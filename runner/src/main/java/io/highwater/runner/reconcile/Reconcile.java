@@ -52,13 +52,13 @@ public final class Reconcile {
     public int repair(String reason, LongPredicate agrees) throws InterruptedException {
         var hasBegun = false;
         try (var folder = new TempFolder()) {
-            long refused = 0;
+            var refused = new RepairPlan(folder);
             for (int round = 0; ; round++) {
                 var plan = new RepairPlan(folder);
                 if (list(plan) == 0) {
                     return 0;
                 }
-                var hasNews = round == 0 ? plan.size() > 0 : plan.changes() > 0 && plan.changes() != refused;
+                var hasNews = round == 0 ? plan.size() > 0 : plan.hasNewsAfter(refused);
                 if (!hasNews || round == MAX_ROUNDS || !agrees.test(plan.size())) {
                     return 1;
                 }
@@ -66,7 +66,9 @@ public final class Reconcile {
                 hasBegun = true;
                 progress.restart();
                 refused = apply(plan, reason, folder);
-                out.printf("%s repairs are made, and %s refused. Checking again.%n", plan.size() - refused, refused);
+                out.printf(
+                        "%s repairs are made, and %s refused. Checking again.%n",
+                        plan.size() - refused.size(), refused.size());
             }
         } catch (IOException e) {
             throw TempFolder.failure(e);
@@ -105,8 +107,9 @@ public final class Reconcile {
 
     /// A shipment may fit only when a later repair has freed its stock, so refused ones are tried until none succeeds.
     ///
-    /// @return how many stay refused
-    private long apply(RepairPlan plan, String reason, TempFolder folder) throws IOException, InterruptedException {
+    /// @return those that stay refused
+    private RepairPlan apply(RepairPlan plan, String reason, TempFolder folder)
+            throws IOException, InterruptedException {
         var refused = new RepairPlan(folder);
         progress.begin("of %s repairs sent".formatted(plan.size()));
         plan.forEach(step -> {
@@ -119,7 +122,7 @@ public final class Reconcile {
             return apply(refused, reason, folder);
         }
         refused.forEach(step -> print("%s: the repair is refused: %s".formatted(step.subject(), step.refusal())));
-        return refused.size();
+        return refused;
     }
 
     private void print(String line) {

@@ -13,7 +13,9 @@ import tools.jackson.databind.JsonNode;
 final class RepairPlan {
     private final Path file;
     private long size;
-    private long changes;
+
+    /// Without the retries of sagas, which could be made for ever.
+    private long checksum;
 
     /// @param refusal of its last attempt; empty before the first
     record Step(Subject subject, String ledger, JsonNode repair, String refusal) {
@@ -34,16 +36,16 @@ final class RepairPlan {
         return size;
     }
 
-    /// Without the retries of sagas, which can be made for ever.
-    long changes() {
-        return changes;
+    /// Whether it has repairs other than retries, and not just those of the other plan.
+    boolean hasNewsAfter(RepairPlan refused) {
+        return checksum != 0 && checksum != refused.checksum;
     }
 
     void add(Step step) {
         try {
             Files.writeString(file, LedgerJson.MAPPER.writeValueAsString(step) + "\n", StandardOpenOption.APPEND);
             size++;
-            changes += step.isRetry() ? 0 : 1;
+            checksum += step.isRetry() ? 0 : step.repair().toString().hashCode();
         } catch (IOException e) {
             throw TempFolder.failure(e);
         }

@@ -134,12 +134,13 @@ final class OrderFacts {
         return statuses().reduce(Status.MISSING, (furthest, next) -> next.hasReached(furthest) ? next : furthest);
     }
 
-    /// Whether the first that the customer was told is a rejection.
+    /// Whether the first that the customer was told is a rejection. Without the placement, the log cannot say.
     boolean wasRejectedFirst() {
-        return announced.stream()
-                .filter(status -> status != Status.PENDING)
-                .findFirst()
-                .equals(Optional.of(Status.REJECTED));
+        return has(OrderPlaced.class)
+                && announced.stream()
+                        .filter(status -> status != Status.PENDING)
+                        .findFirst()
+                        .equals(Optional.of(Status.REJECTED));
     }
 
     boolean isPaid() {

@@ -25,6 +25,9 @@ record OrderRules(OrderFacts facts) {
             return List.of(Finding.forOperator(
                     LedgerType.ORDERS, "the order is %s, but the log has rejected it before".formatted(stored)));
         }
+        if (stored == Status.RETURN_REJECTED && logged == Status.RETURNED) {
+            return List.of(Finding.forOperator(LedgerType.ORDERS, behind(stored, logged)));
+        }
         try {
             var findings = new ArrayList<Finding>();
             ofOrder(stored, logged).ifPresent(findings::add);

@@ -128,6 +128,16 @@ class RulesTest {
     }
 
     @Test
+    void aRejectionThatWasWithdrawnIsNoFindingWhenOnlyItIsLeftInTheLog() {
+        reserveAndAuthorize();
+        ship();
+        log.clear();
+        write(new OrderRejected(ORDER, "ann", "TIMED_OUT", "", NOW), RejectOrder.class);
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
     void withoutTheLogAMissingRowIsAFindingUnlessTheCleanUpExplainsIt() {
         reserveAndAuthorize();
         ship();
