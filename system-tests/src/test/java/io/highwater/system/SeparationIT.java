@@ -69,7 +69,7 @@ class SeparationIT {
             var own = platform.rows(
                     database,
                     "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~"
-                            + " 'outbox|inbox|flyway|schema|heartbeat|saga_step'");
+                            + " 'outbox|inbox|flyway|schema|heartbeat|saga_step|ledger_repair'");
             assertThat(own).as(database).isNotEmpty();
             tables.addAll(own);
         }
