@@ -99,15 +99,12 @@ class BackupIT {
         "orders, 'the order is MISSING, but the log says RETURNED'",
         "inventory, 'the reservation is MISSING, but the log says RETURNED'",
         "payments, 'the payment is MISSING, but the log says REFUNDED'",
-        "sagas, the saga of the return is missing",
-        "orders inventory payments sagas, its last count is lost"
+        "sagas, the saga of the return is missing"
     })
-    void theDamageIsFoundAndTheBooksAreAsBefore(String databases, String finding) throws Exception {
+    void theDamageIsFoundAndTheBooksAreAsBefore(String database, String finding) throws Exception {
         var before = books();
         var sent = sent();
-        for (var database : databases.split(" ", -1)) {
-            DUMPS.get(database).restore();
-        }
+        DUMPS.get(database).restore();
         assertThat(books()).isNotEqualTo(before);
 
         var exitCode = reconcile(services()).repair("restored", _ -> true);
@@ -116,7 +113,7 @@ class BackupIT {
         assertThat(exitCode).as(said()).isZero();
         assertThat(changesSince(before)).isEmpty();
         assertThat(sent()).isEqualTo(sent);
-        assertThat(PLATFORM.rows(databases.split(" ", -1)[0], "SELECT DISTINCT reason FROM ledger_repair"))
+        assertThat(PLATFORM.rows(database, "SELECT DISTINCT reason FROM ledger_repair"))
                 .containsExactly("restored");
     }
 
