@@ -232,11 +232,6 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
-        <artifactId>ledger</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.highwater</groupId>
         <artifactId>files</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -21,7 +21,6 @@
     <module>local-postgres</module>
     <module>log-format</module>
     <module>trace-export</module>
-    <module>ledger</module>
     <module>listeners</module>
     <module>message-type</module>
     <module>outbox</module>

@@ -21,12 +21,6 @@
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
     </dependency>
-    <!-- Idle here. Only a service with all libraries of order-service can start from its class archive. -->
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>ledger</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>files</artifactId>

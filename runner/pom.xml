@@ -32,10 +32,6 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>ledger</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
       <artifactId>local-postgres</artifactId>
     </dependency>
     <dependency>

@@ -65,11 +65,6 @@
       <artifactId>rest-access</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>ledger</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Supertypes from their optional dependencies. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

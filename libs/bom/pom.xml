@@ -57,11 +57,6 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
-        <artifactId>ledger</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.highwater</groupId>
         <artifactId>kafka-access</artifactId>
         <version>${project.version}</version>
       </dependency>

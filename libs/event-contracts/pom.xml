@@ -20,7 +20,8 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
+      <!-- For the package ledger. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>

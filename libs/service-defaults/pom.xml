@@ -29,6 +29,17 @@
       <groupId>io.highwater</groupId>
       <artifactId>trace-export</artifactId>
     </dependency>
+    <!-- For services with ledgers. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>event-contracts</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>rest-access</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-flyway</artifactId>
