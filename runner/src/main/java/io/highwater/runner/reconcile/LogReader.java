@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -65,9 +66,17 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
                         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             var ofSagas = groups.positions(Ports.SAGA);
             var ofInventory = groups.positions(Ports.INVENTORY);
-            read(
-                    new Scan(consumer, TIMEOUT),
-                    record -> add(record, isRead(record, ofSagas), isRead(record, ofInventory), file));
+            var skipped = new TreeMap<String, Long>();
+            read(new Scan(consumer, TIMEOUT), record -> {
+                try {
+                    add(record, isRead(record, ofSagas), isRead(record, ofInventory), file);
+                } catch (IllegalArgumentException | DateTimeException | JacksonException _) {
+                    skipped.merge(record.topic(), 1L, Long::sum);
+                }
+            });
+            skipped.forEach((topic, count) -> progress.note(
+                    "%s records of %s are left out: they lack the headers or fields of the shop's messages."
+                            .formatted(count, topic)));
         } catch (ExecutionException | KafkaException e) {
             throw new PlatformException("the log cannot be read: " + e.getMessage(), e);
         }
@@ -109,18 +118,13 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
 
     private static void add(
             ConsumerRecord<byte[], byte[]> record, boolean readBySagas, boolean readByInventory, EvidenceFile file) {
-        try {
-            if (!record.topic().equals(Topics.INVENTORY_EVENTS)
-                    && !record.topic().equals(Topics.PAYMENT_EVENTS)) {
-                var orderId = UUID.fromString(header(record, "ce_correlationid"));
-                file.add(
-                        new Subject(Subject.Kind.ORDER, orderId.toString()),
-                        new LogRecord(messageOf(record), readBySagas, readByInventory));
-            } else if (!header(record, LedgerHeaders.SET_AT).isEmpty()) {
-                addSetting(record, file);
-            }
-        } catch (IllegalArgumentException | DateTimeException | JacksonException _) {
-            // No service of the shop has written it, so it records no decision.
+        if (!record.topic().equals(Topics.INVENTORY_EVENTS) && !record.topic().equals(Topics.PAYMENT_EVENTS)) {
+            var orderId = UUID.fromString(header(record, "ce_correlationid"));
+            file.add(
+                    new Subject(Subject.Kind.ORDER, orderId.toString()),
+                    new LogRecord(messageOf(record), readBySagas, readByInventory));
+        } else if (!header(record, LedgerHeaders.SET_AT).isEmpty()) {
+            addSetting(record, file);
         }
     }
 
