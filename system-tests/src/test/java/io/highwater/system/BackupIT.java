@@ -47,7 +47,7 @@ class BackupIT {
     private static final List<String> SKUS = List.of("book", "vase", "clock");
     private static final Random RANDOM = new Random(Long.getLong("restore.seed", 1));
 
-    /// By query, its database.
+    /// By query, its database. The void of a declined payment changes no row, so its step is not repaired.
     private static final Map<String, String> BOOKS = Map.of(
             "SELECT * FROM orders JOIN order_line ON order_id = id", "orders",
             "SELECT order_id, status, changed_at, event_id, rank() OVER (PARTITION BY order_id ORDER BY seq) FROM order_history",

@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import org.postgresql.PGConnection;
 
 /// The rows of a database at one moment, as `pg_dump --data-only` takes them; the bundled PostgreSQL lacks that
-/// program. Left out are two tables that idle services write, and the outbox: the relay has its own tests of a restore.
+/// program. Left out are two tables that idle services write; parked inputs, which would move a saga while the test
+/// looks at it; and the outbox, because the relay has its own tests of a restore.
 record Dump(Platform platform, String database, Map<String, String> tables) {
     static Dump of(Platform platform, String database) throws SQLException, IOException {
         var names = platform.rows(
                 database,
-                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^outbox|^inbox_position|^saga_route'");
+                "SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^outbox|^inbox_position|^saga_route|^saga_input'");
         var tables = new TreeMap<String, String>();
         try (var connection = platform.database(database)) {
             connection.setAutoCommit(false);
