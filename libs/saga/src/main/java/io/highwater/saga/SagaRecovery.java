@@ -49,8 +49,7 @@ public final class SagaRecovery {
     /// A saga as its topics have it.
     ///
     /// @param data     with which it started
-    /// @param messages its commands and their replies; others do no harm. Of two replies to a command,
-    /// the first counts
+    /// @param messages its commands and replies; others do no harm. The first reply to a command counts
     /// @param failure  see [SagaHistory#failure]
     public record LoggedSaga(
             UUID id, String type, String businessKey, Object data, List<Envelope> messages, Failure failure) {}

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class Comparison {
     private static final int SUSPECTS_AT_ONCE = 200;
 
-    /// An order changes about so often from its start to its end.
+    /// An order changes about so often from its start to its end. One that still changes then is under way.
     private static final int MAX_READS = 12;
 
     /// For a reply that has come before its saga was visible. It is parked until the orchestrator's next scan.

@@ -8,7 +8,7 @@ import java.util.Locale;
 ///
 /// @param key that of its entries
 public record Subject(Kind kind, String key) {
-    /// Repairs come in this order, so that an item is counted before its orders are booked.
+    /// Repairs come in the order of these names, so that an item is counted before its orders are booked.
     public enum Kind {
         CUSTOMER,
         ITEM,
