@@ -40,6 +40,9 @@ spring:
       # PostgreSQL takes longer to plan the query for due deliveries than to run it, so it plans once per connection.
       # This is a statement, because connection poolers refuse it as a login option.
       connection-init-sql: SET plan_cache_mode = force_generic_plan
+      data-source-properties:
+        # Otherwise the error of a batch quotes its rows, addresses included, in the log and in the dead letter.
+        logServerErrorDetail: false
   data:
     redis:
       host: ${highwater.redis.host:localhost}

@@ -11,6 +11,7 @@ import io.highwater.notification.delivery.DeliveryViews;
 import io.highwater.notification.delivery.NotifyUser;
 import io.highwater.notification.delivery.TakeUpDeadLetter;
 import io.highwater.notification.preferences.PreferenceCache;
+import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.Redis;
@@ -158,6 +159,15 @@ final class Processes implements AutoCloseable {
                 .stream()
                 .map(json::readTree)
                 .toList();
+    }
+
+    <T> T ofWorker(Class<T> type) {
+        return worker.getBean(type);
+    }
+
+    /// Without a Redis, so that the cache misses what is changed through it.
+    UserPreferences preferencesOfOtherInstance() {
+        return deadLetterWorker.getBean(UserPreferences.class);
     }
 
     Deliveries deliveries() {

@@ -27,6 +27,7 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -159,6 +160,21 @@ class AccessIT {
                     .contains("UP")
                     .doesNotContain("details");
         }
+    }
+
+    @Test
+    void aCustomerErasesOnlyOwnData() throws Exception {
+        String user = "leaving-" + UUID.randomUUID();
+        String path = " /users/" + user + "/preferences";
+
+        assertThat(status("", Ports.NOTIFICATION, "DELETE" + path)).isEqualTo(401);
+        assertThat(status(token("another"), Ports.NOTIFICATION, "DELETE" + path))
+                .isEqualTo(403);
+        assertThat(send(token(user), Ports.NOTIFICATION, "GET" + path, "").body())
+                .contains("EMAIL");
+        assertThat(status(token(user), Ports.NOTIFICATION, "DELETE" + path)).isEqualTo(204);
+        assertThat(send(token(user), Ports.NOTIFICATION, "GET" + path, "").body())
+                .doesNotContain("EMAIL");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.highwater.notification.channel;
 
-/// An address as logs and pages may show it: enough to recognise, too little to use.
+/// An address as pages may show it: enough to recognise, too little to use.
 public final class Masked {
     private static final int SHOWN = 4;
 

@@ -12,6 +12,10 @@ public interface Providers {
     /// the channel is not simply sent again.
     Call send(Channel channel, OutboundMessage message, boolean inDoubt);
 
+    /// Only asks whether an earlier attempt went out: [SendResult.Sent] if it did, [SendResult.Unknown] if the provider
+    /// cannot tell, and any other result if it did not.
+    Call lookUp(Channel channel, OutboundMessage message);
+
     /// As [Provider#objectionTo].
     Optional<String> objectionTo(Channel channel, String address);
 

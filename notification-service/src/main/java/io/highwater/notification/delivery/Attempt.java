@@ -20,6 +20,14 @@ public record Attempt(
         Outcome outcome,
 
         @Column(nullable = false) String cause) {
+    /// Begins the cause of what the user did not want any more.
+    static final String DROPPED = "dropped: ";
+
+    /// Whether the user's preferences ended the delivery, and no provider was called.
+    public boolean wasDropped() {
+        return cause.startsWith(DROPPED);
+    }
+
     /// What a [io.highwater.notification.channel.SendResult] comes down to.
     public enum Outcome {
         SENT,

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
@@ -25,10 +26,15 @@ class AttemptLog {
 
     /// Waits until the outcome is stored.
     ///
-    /// @param stored the delivery afterwards; empty when its lease had passed to another process
+    /// @param stored as in [Outcome]
     void tell(Delivery leased, Future<Optional<Delivery>> stored) {
         try {
             tell(leased, stored.get());
+        } catch (CancellationException _) {
+            count(leased, "ERASED", Level.INFO)
+                    .log(
+                            "{}: the user was erased during the attempt",
+                            leased.notice().inWords());
         } catch (ExecutionException e) {
             LOG.atWarn()
                     .addKeyValue("deliveryId", leased.getId())
@@ -50,7 +56,7 @@ class AttemptLog {
         } else if (stored.get().attempts() > leased.attempts()) {
             var delivery = stored.get();
             var attempt = delivery.history().getLast();
-            count(leased, attempt.outcome().name(), level(delivery))
+            count(leased, attempt.wasDropped() ? "DROPPED" : attempt.outcome().name(), level(delivery))
                     .addKeyValue("cause", attempt.cause())
                     .addKeyValue("status", delivery.status())
                     .log(() -> lastAttempt(delivery));
@@ -71,7 +77,9 @@ class AttemptLog {
     }
 
     static Level level(Delivery delivery) {
-        return delivery.status() == DeliveryStatus.SENT ? Level.INFO : Level.WARN;
+        var asWished = delivery.status() == DeliveryStatus.SENT
+                || delivery.history().getLast().wasDropped();
+        return asWished ? Level.INFO : Level.WARN;
     }
 
     /// What came of it, and what follows.
@@ -85,7 +93,7 @@ class AttemptLog {
             case DEAD_LETTERED -> failed + "dead-lettered, " + nextTry(delivery, attempt);
             case PENDING, RETRYING -> failed + nextTry(delivery, attempt);
             case PARKED -> failed + "parked for an operator";
-            case UNDELIVERABLE -> failed + "undeliverable";
+            case UNDELIVERABLE -> attempt.wasDropped() ? message + " " + attempt.cause() : failed + "undeliverable";
         };
     }
 

@@ -3,11 +3,16 @@ package io.highwater.notification.delivery;
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
 import io.highwater.contracts.notifications.DeliveryParked;
+import io.highwater.notification.channel.Channel;
+import io.highwater.notification.delivery.Deliveries.ChannelStatus;
+import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.UuidV7;
 import java.time.Clock;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /// Announces a delivery where others go on from here, and turns to the user's next channel when this one is of no
@@ -32,29 +37,42 @@ class Consequences {
             case DEAD_LETTERED -> announce(delivery, Topics.NOTIFICATIONS_DLQ, failed(delivery));
             case PARKED -> {
                 announce(delivery, Topics.NOTIFICATIONS_PARKED, parked(delivery));
-                turnToNextChannel(delivery.notice());
+                turnToNextChannel(delivery);
             }
-            case UNDELIVERABLE -> turnToNextChannel(delivery.notice());
+            case UNDELIVERABLE -> turnToNextChannel(delivery);
             case PENDING, RETRYING, SENT -> {
                 // The row says it all.
             }
         }
     }
 
-    /// Only for users with an order of channels. Does nothing the second time, after a redrive say.
-    private void turnToNextChannel(Notice notice) {
-        var wishes = preferences.of(notice.userId());
-        var candidates = wishes.choices().channelsAfter(notice.channel());
-        if (candidates.isEmpty()) {
-            return;
-        }
-        var told = deliveries.findChannels(notice.eventId());
-        for (var next : candidates) {
-            if (!told.contains(next)) {
+    /// For users with an order of channels, and for those who have switched this one off.
+    private void turnToNextChannel(Delivery delivery) {
+        var notice = delivery.notice();
+        var wishes = preferences.latest(notice.userId());
+        var hasOrder = !wishes.choices().channelOrder().isEmpty();
+        if (wishes.wants(notice.eventName())
+                && (hasOrder || delivery.history().getLast().wasDropped())) {
+            for (var next : nextChannels(notice.eventId(), wishes.choices())) {
                 var address = wishes.address(next).orElseThrow();
                 deliveries.save(new Delivery(UuidV7.next(clock), notice.on(next, address, clock.instant())));
             }
         }
+    }
+
+    /// None when the news has arrived, and none that has a delivery of it already, as after a redrive.
+    private List<Channel> nextChannels(String eventId, Choices choices) {
+        var used = deliveries.findChannels(eventId);
+        if (used.stream().anyMatch(each -> each.status() == DeliveryStatus.SENT)) {
+            return List.of();
+        }
+        var failed = used.stream()
+                .filter(each -> each.status().hasEnded())
+                .map(ChannelStatus::channel)
+                .collect(Collectors.toSet());
+        return choices.channelsExcept(failed).stream()
+                .filter(next -> used.stream().noneMatch(each -> each.channel() == next))
+                .toList();
     }
 
     private void announce(Delivery delivery, String topic, Object event) {

@@ -4,9 +4,9 @@ import io.highwater.notification.channel.Channel;
 import io.highwater.outbox.persistence.WithoutFlush;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 import org.springframework.transaction.annotation.Transactional;
@@ -15,10 +15,27 @@ import org.springframework.transaction.annotation.Transactional;
 public interface Deliveries extends Repository<Delivery, UUID> {
     Delivery save(Delivery delivery);
 
-    /// The channels that have a delivery about an event.
+    /// Until the transaction ends, the user cannot be erased: the erasure would miss its deliveries.
     @WithoutFlush
-    @Query("SELECT d.notice.channel FROM Delivery d WHERE d.notice.eventId = :eventId")
-    Set<Channel> findChannels(String eventId);
+    @Query(nativeQuery = true, value = """
+        SELECT coalesce(version, 0) AS preferences_version, (erased_at >= :happenedAt) IS TRUE AS erased_since,
+            EXISTS (SELECT 1 FROM delivery WHERE event_id = :eventId) AS told
+        FROM lock_preference(:userId)\
+        """)
+    Recipient lockRecipient(String userId, String eventId, Instant happenedAt);
+
+    /// The user of an event.
+    ///
+    /// @param erasedSince whether the user was erased after it had happened
+    /// @param told        whether it has deliveries
+    record Recipient(long preferencesVersion, boolean erasedSince, boolean told) {}
+
+    /// The channels that have a delivery about an event.
+    @Query("SELECT d.notice.channel, d.status FROM Delivery d WHERE d.notice.eventId = :eventId")
+    List<ChannelStatus> findChannels(String eventId);
+
+    /// Where the delivery on a channel stands.
+    record ChannelStatus(Channel channel, DeliveryStatus status) {}
 
     /// The ids are an array, so that there is one statement to prepare however many they are.
     @Query(nativeQuery = true, value = "SELECT * FROM delivery WHERE id = ANY (:ids) ORDER BY id FOR NO KEY UPDATE")
@@ -36,8 +53,10 @@ public interface Deliveries extends Repository<Delivery, UUID> {
     /// @param status   [DeliveryStatus#PENDING] or [DeliveryStatus#RETRYING]
     /// @param channels where there is room for more
     /// @param rooms    for how many, by channel
-    @Query(nativeQuery = true, value = """
-        SELECT due.* FROM unnest(:channels, :rooms) AS free (channel, room)
+    /// @return each delivery with the version of its user's preferences
+    @NativeQuery(sqlResultSetMapping = "Delivery.due", value = """
+        SELECT due.*, coalesce((SELECT version FROM preference WHERE user_id = due.user_id), 0) AS preferences_version
+        FROM unnest(:channels, :rooms) AS free (channel, room)
         CROSS JOIN LATERAL (
             SELECT * FROM delivery d
             WHERE d.channel = free.channel AND if_open(status, status) = :status
@@ -50,7 +69,7 @@ public interface Deliveries extends Repository<Delivery, UUID> {
             ORDER BY due_at, seq LIMIT free.room
             FOR UPDATE SKIP LOCKED) due\
         """)
-    List<Delivery> findDue(String status, String[] channels, Integer[] rooms, Instant now);
+    List<Object[]> findDue(String status, String[] channels, Integer[] rooms, Instant now);
 
     /// Puts off first attempts that wait behind another delivery of their user, so that [#findDue] does not read them:
     /// until that one is due, and at least for as long as they have waited, up to an hour. When it ends,
@@ -95,14 +114,17 @@ public interface Deliveries extends Repository<Delivery, UUID> {
         """)
     int takeUpAllDueBefore(Instant dueBefore, Instant dueAt);
 
-    /// Makes first attempts due that were put off: the user's quiet hours may have changed.
+    /// Makes the user's deliveries due that were put off, and those that are leased and may be put off just now. The
+    /// wait after an attempt stays: before its end, the provider may not know of a message in doubt.
     ///
     /// @return how many
     @Modifying
     @Transactional
-    @Query("""
-        UPDATE Delivery d SET d.dueAt = :dueAt
-        WHERE d.notice.userId = :userId AND d.status = PENDING AND d.dueAt > :dueAt AND d.lease.leaseId IS NULL\
+    @Query(nativeQuery = true, value = """
+        UPDATE delivery SET due_at = least(due_at, :dueAt) WHERE id = ANY (ARRAY(
+            SELECT id FROM delivery
+            WHERE if_open(status, user_id) = :userId AND (attempts = 0 OR put_off OR lease_id IS NOT NULL)
+            ORDER BY id FOR NO KEY UPDATE))\
         """)
     int endQuiet(String userId, Instant dueAt);
 
@@ -119,4 +141,16 @@ public interface Deliveries extends Repository<Delivery, UUID> {
             ORDER BY created_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
         """)
     int deleteEndedBefore(Instant before, int limit);
+
+    /// Deletes the user's deliveries in any status, with their attempts and the stand-in's messages.
+    ///
+    /// @return their addresses
+    @Query(nativeQuery = true, value = """
+        WITH deleted AS (
+            DELETE FROM delivery
+            WHERE id = ANY (ARRAY(SELECT id FROM delivery WHERE user_id = :userId ORDER BY id FOR UPDATE))
+            RETURNING address)
+        SELECT DISTINCT address FROM deleted\
+        """)
+    List<String> deleteAllOf(String userId);
 }

@@ -5,13 +5,16 @@ import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.delivery.Attempt.Outcome;
 import io.highwater.outbox.persistence.Aggregate;
 import jakarta.persistence.CollectionTable;
+import jakarta.persistence.ColumnResult;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityResult;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
+import jakarta.persistence.SqlResultSetMapping;
 import jakarta.persistence.Table;
 import jakarta.persistence.Transient;
 import java.time.Duration;
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// One message on one channel: decides what an attempt's result means. [DeliveryStatus] shows the states.
 @Entity
 @Table(name = "delivery")
+@SqlResultSetMapping(
+        name = "Delivery.due",
+        entities = @EntityResult(entityClass = Delivery.class),
+        columns = @ColumnResult(name = "preferences_version", type = Long.class))
 public class Delivery extends Aggregate<UUID> {
     /// Begins the cause of what waits for us, so that an operator can select all of it.
     private static final String OUR_SET_UP = "our set-up: ";
@@ -49,6 +56,10 @@ public class Delivery extends Aggregate<UUID> {
 
     /// Earliest time of the next attempt; without meaning once the delivery has ended.
     private Instant dueAt;
+
+    /// Whether it was put off since its last attempt.
+    @SuppressWarnings("UnusedVariable") // Deliveries.endQuiet reads the column.
+    private boolean putOff;
 
     /// Attempts that do not count any more, because an operator sent the delivery on its way again.
     private int forgiven;
@@ -95,7 +106,32 @@ public class Delivery extends Aggregate<UUID> {
     /// The attempt was not made, and does not count.
     void putOff(Instant until) {
         dueAt = until;
+        putOff = true;
         lease = null;
+    }
+
+    /// The user has another address or language by now. No attempt was made, and the delivery stays due.
+    void update(Notice current) {
+        notice = current;
+        lease = null;
+    }
+
+    /// The user does not want it any more.
+    void drop(String reason, Instant now) {
+        requireOpen();
+        end(DeliveryStatus.UNDELIVERABLE, Outcome.PERMANENT, Attempt.DROPPED + reason, now);
+    }
+
+    /// The provider was only asked about the attempt in doubt. A failure says nothing about the user's new address, so
+    /// it just ends the doubt.
+    void onLookUp(SendResult result, Instant now, RetryPolicy retries) {
+        requireOpen();
+        if (result instanceof SendResult.Sent || result instanceof SendResult.Unknown) {
+            on(result, now, retries);
+        } else {
+            note(Outcome.RETRYABLE, "the attempt in doubt was not delivered", now);
+            dueAt = now;
+        }
     }
 
     /// The provider was called.
@@ -203,6 +239,7 @@ public class Delivery extends Aggregate<UUID> {
             history = new LinkedHashSet<>(); // JPA would read the stored set, which is empty, before it adds to it.
         }
         attempts++;
+        putOff = false;
         inDoubt = outcome == Outcome.UNKNOWN;
         history.add(new Attempt(attempts, now, outcome, cause));
         lease = null;

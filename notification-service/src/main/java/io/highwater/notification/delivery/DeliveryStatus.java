@@ -24,7 +24,7 @@ public enum DeliveryStatus {
     RETRYING,
     /// The provider has it. Final, unless it reports later that it could not deliver it: that is a failed attempt.
     SENT,
-    /// The provider refuses it for good; final.
+    /// The provider refuses it for good, or the user does not want it any more; final.
     UNDELIVERABLE,
     /// Given up after the last attempt, or refused because of our own set-up; waits for an operator.
     PARKED;

@@ -130,7 +130,7 @@ class Dispatcher implements SmartLifecycle {
     }
 
     private void leaseWithThisTransaction() {
-        var leased = new ArrayList<Delivery>();
+        var leased = new ArrayList<LeasedDelivery>();
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCompletion(int status) {
@@ -189,7 +189,11 @@ class Dispatcher implements SmartLifecycle {
         var turn = turns.handle(line, settled, rooms);
         outages.up();
         for (var outcome : settled) {
-            outcome.stored().complete(Optional.ofNullable(turn.stored().get(outcome.deliveryId())));
+            if (turn.erased().contains(outcome.deliveryId())) {
+                outcome.stored().cancel(false);
+            } else {
+                outcome.stored().complete(Optional.ofNullable(turn.stored().get(outcome.deliveryId())));
+            }
         }
         turn.leased().forEach(this::attempt);
     }
@@ -225,21 +229,23 @@ class Dispatcher implements SmartLifecycle {
         return rooms;
     }
 
-    private void attempt(Delivery leased) {
-        underWay.begin(leased.notice().channel());
-        attempts.execute(() -> scope.run(leased.notice(), () -> log.tell(leased, storing(leased))));
+    private void attempt(LeasedDelivery leased) {
+        var delivery = leased.delivery();
+        underWay.begin(delivery.notice().channel());
+        attempts.execute(() -> scope.run(delivery.notice(), () -> log.tell(delivery, storing(leased))));
     }
 
     /// Also the end of an attempt that broke off: its lease runs out, and it counts as cut off.
-    private Future<Optional<Delivery>> storing(Delivery leased) {
+    private Future<Optional<Delivery>> storing(LeasedDelivery leased) {
         var outcome = Optional.<Outcome>empty();
         try {
-            outcome = Optional.of(new Outcome(leased, sender.handle(leased)));
+            outcome = Optional.of(
+                    new Outcome(leased.delivery(), sender.handle(leased.delivery(), leased.preferencesVersion())));
             return outcome.get().stored();
         } catch (RuntimeException e) { // last line of defence
             return CompletableFuture.failedFuture(e);
         } finally {
-            underWay.end(leased.notice().channel(), outcome);
+            underWay.end(leased.delivery().notice().channel(), outcome);
         }
     }
 

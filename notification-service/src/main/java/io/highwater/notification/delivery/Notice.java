@@ -2,6 +2,7 @@ package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.template.Text;
+import io.highwater.outbox.MessageTypes;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Embedded;
@@ -10,29 +11,41 @@ import jakarta.persistence.Enumerated;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The message and its recipient: everything about a delivery that never changes.
+/// The message and its recipient. Address and text follow the user's preferences; the rest never changes.
 ///
 /// @param eventId     `ce_id` of the event that caused it
 /// @param eventType   its type with version, `OrderShipped.v1`
-/// @param address     as it was when the event arrived
+/// @param event       its JSON; empty when an earlier release made the delivery
+/// @param address     stored before the provider is called, so that a message in doubt can be looked up
 /// @param traceparent W3C trace context of the event's handling; empty when not traced
 @Embeddable
 public record Notice(
         @Column(updatable = false) String eventId,
         @Column(updatable = false) String eventType,
+        @Column(updatable = false) String event,
         @Column(updatable = false) UUID orderId,
         @Column(updatable = false) String userId,
 
         @Column(updatable = false) @Enumerated(EnumType.STRING)
         Channel channel,
 
-        @Column(updatable = false) String address,
+        String address,
         @Embedded Text text,
         @Column(updatable = false) String traceparent,
         @Column(updatable = false) Instant createdAt) {
     /// The same news on another channel.
     Notice on(Channel other, String itsAddress, Instant now) {
-        return new Notice(eventId, eventType, orderId, userId, other, itsAddress, text, traceparent, now);
+        return new Notice(eventId, eventType, event, orderId, userId, other, itsAddress, text, traceparent, now);
+    }
+
+    Notice with(String newAddress, Text newText) {
+        return new Notice(
+                eventId, eventType, event, orderId, userId, channel, newAddress, newText, traceparent, createdAt);
+    }
+
+    /// The event's type without its version.
+    String eventName() {
+        return MessageTypes.nameOf(eventType);
     }
 
     /// For the log: `e-mail to carol`.

@@ -1,18 +1,21 @@
 package io.highwater.notification.delivery;
 
+import io.highwater.contracts.orders.CancellationRequested;
+import io.highwater.contracts.orders.OrderConfirmed;
 import io.highwater.contracts.orders.OrderEvent;
-import io.highwater.notification.channel.Channel;
+import io.highwater.contracts.orders.OrderPlaced;
+import io.highwater.contracts.orders.OrderRejected;
+import io.highwater.contracts.orders.OrderReturned;
+import io.highwater.contracts.orders.OrderShipped;
+import io.highwater.contracts.orders.ReturnRejected;
+import io.highwater.contracts.orders.ReturnRequested;
+import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.UserPreferences;
-import io.highwater.notification.template.Templates;
-import io.highwater.notification.template.Text;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.TraceContext;
 import io.highwater.outbox.UuidV7;
 import java.time.Clock;
-import java.util.List;
-import java.util.Objects;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
@@ -26,57 +29,56 @@ public class NotifyUser {
     private static final Logger LOG = LoggerFactory.getLogger(NotifyUser.class);
 
     private final UserPreferences preferences;
-    private final Templates templates;
+    private final Notices notices;
     private final Deliveries deliveries;
-    private final TraceContext traces;
     private final ApplicationEventPublisher publisher;
     private final Clock clock;
 
     NotifyUser(
             UserPreferences preferences,
-            Templates templates,
+            Notices notices,
             Deliveries deliveries,
-            TraceContext traces,
             ApplicationEventPublisher publisher,
             Clock clock) {
         this.preferences = preferences;
-        this.templates = templates;
+        this.notices = notices;
         this.deliveries = deliveries;
-        this.traces = traces;
         this.publisher = publisher;
         this.clock = clock;
     }
 
-    /// Does nothing for an event that was told before.
+    /// Does nothing for an event that was told before, or that is older than the erasure of its user.
     @Transactional
     public void handle(OrderEvent event, Envelope envelope) {
-        var wishes = preferences.of(event.userId());
-        var channels = wishes.wants(MessageTypes.nameOf(envelope.type()))
-                ? wishes.choices().firstChannels()
-                : List.<Channel>of();
-        var text = templates.about(event, wishes.choices().language());
-        if (!channels.isEmpty() && deliveries.findChannels(envelope.id()).isEmpty()) {
-            for (var channel : channels) {
-                var address = wishes.address(channel).orElseThrow();
-                deliveries.save(new Delivery(UuidV7.next(clock), notice(event, envelope, channel, address, text)));
-            }
-            publisher.publishEvent(new DeliveryDue());
-        }
-        if (channels.isEmpty()) {
-            AfterCommit.run(() -> LOG.info("{} has no channel for {}", event.userId(), envelope.type()));
+        var recipient = deliveries.lockRecipient(event.userId(), envelope.id(), timeOf(event));
+        if (recipient.erasedSince()) {
+            AfterCommit.run(() -> LOG.info("{} is not told of {}: erased since", event.userId(), envelope.type()));
+        } else if (!recipient.told()) {
+            tell(event, envelope, preferences.of(event.userId(), recipient.preferencesVersion()));
         }
     }
 
-    private Notice notice(OrderEvent event, Envelope envelope, Channel channel, String address, Text text) {
-        return new Notice(
-                envelope.id(),
-                envelope.type(),
-                event.orderId(),
-                event.userId(),
-                channel,
-                address,
-                text,
-                Objects.requireNonNullElse(traces.current().traceparent(), envelope.traceparent()),
-                clock.instant());
+    private void tell(OrderEvent event, Envelope envelope, Preferences wishes) {
+        var wanted = notices.about(event, envelope, wishes);
+        if (wanted.isEmpty()) {
+            AfterCommit.run(() -> LOG.info("{} has no channel for {}", event.userId(), envelope.type()));
+            return;
+        }
+        wanted.forEach(notice -> deliveries.save(new Delivery(UuidV7.next(clock), notice)));
+        publisher.publishEvent(new DeliveryDue());
+    }
+
+    /// Not the envelope's time: an event that is announced again gets a new one.
+    private static Instant timeOf(OrderEvent event) {
+        return switch (event) {
+            case OrderPlaced placed -> placed.placedAt();
+            case OrderConfirmed confirmed -> confirmed.confirmedAt();
+            case OrderShipped shipped -> shipped.shippedAt();
+            case OrderRejected rejected -> rejected.rejectedAt();
+            case CancellationRequested requested -> requested.requestedAt();
+            case ReturnRequested requested -> requested.requestedAt();
+            case OrderReturned returned -> returned.returnedAt();
+            case ReturnRejected rejected -> rejected.rejectedAt();
+        };
     }
 }

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 ///
 /// @param leased as it was when it was leased
 /// @param change what it means for the delivery
-/// @param stored the delivery afterwards; empty when the lease had passed to another process, and nothing was stored
+/// @param stored the delivery afterwards; empty when the lease had passed to another process, and nothing was stored;
+///               cancelled when the user was erased
 record Outcome(Delivery leased, Consumer<Delivery> change, CompletableFuture<Optional<Delivery>> stored) {
     Outcome(Delivery leased, Consumer<Delivery> change) {
         this(leased, change, new CompletableFuture<>());

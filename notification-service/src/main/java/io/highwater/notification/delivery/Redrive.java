@@ -10,7 +10,8 @@ import java.util.UUID;
 /// @param reason        why
 /// @param selection     as it was asked for
 /// @param ratePerSecond how many become due each second
-/// @param deliveries    how many were selected, by the status they have now, or had when all of them had ended
+/// @param deliveries    how many were selected, by the status they have now, or had when all of them had ended.
+///                      Those that were deleted before are missing
 public record Redrive(
         UUID redriveId,
         Instant at,

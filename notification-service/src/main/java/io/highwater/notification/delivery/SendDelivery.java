@@ -4,6 +4,7 @@ import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Providers;
 import io.highwater.notification.channel.Providers.Call;
 import io.highwater.notification.channel.SendResult;
+import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.UserPreferences;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,13 +14,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.stereotype.Service;
 
-/// Use case: one attempt of a leased delivery. The provider is called outside of any transaction.
+/// Use case: one attempt of a leased delivery, by the preferences that its user has now. The provider is called outside
+/// of any transaction.
 @Service
 class SendDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(SendDelivery.class);
 
     private final Providers providers;
     private final UserPreferences preferences;
+    private final Notices notices;
     private final RetryPolicy retries;
     private final DeliverySettings settings;
     private final Clock clock;
@@ -27,35 +30,58 @@ class SendDelivery {
     SendDelivery(
             Providers providers,
             UserPreferences preferences,
+            Notices notices,
             RetryPolicy retries,
             DeliverySettings settings,
             Clock clock) {
         this.providers = providers;
         this.preferences = preferences;
+        this.notices = notices;
         this.retries = retries;
         this.settings = settings;
         this.clock = clock;
     }
 
     /// Returns what came of it, as a change of the stored delivery.
-    Consumer<Delivery> handle(Delivery leased) {
-        var channel = leased.notice().channel();
+    Consumer<Delivery> handle(Delivery leased, long preferencesVersion) {
+        var notice = leased.notice();
+        var channel = notice.channel();
+        var now = clock.instant();
         if (leased.wasCutOff()) {
             var settledAfter = providers.settledAfter(channel);
-            var now = clock.instant();
             return delivery -> delivery.onCutOff(now, settledAfter, retries);
         }
-        var quietUntil = preferences.of(leased.notice().userId()).quietUntil(clock.instant());
-        if (quietUntil.isPresent()) {
-            return putOff(leased, quietUntil.get(), "quiet hours", Level.INFO);
+        var wishes = preferences.of(notice.userId(), preferencesVersion);
+        var objection = wishes.objectionTo(notice.eventName(), channel);
+        var current = notices.updated(notice, wishes);
+        if (objection.isEmpty() && current.equals(notice)) {
+            return wishes.quietUntil(now)
+                    .map(until -> keepQuiet(leased, wishes, until))
+                    .orElseGet(() -> send(leased));
         }
-        return switch (providers.send(channel, message(leased), leased.inDoubt())) {
-            case Call.Answered(SendResult result) -> {
-                var now = clock.instant();
-                yield delivery -> delivery.on(result, now, retries);
-            }
-            // This repeats for as long as the provider is guarded.
-            case Call.Held(String cause) -> putOff(leased, clock.instant().plus(settings.hold()), cause, Level.DEBUG);
+        if (leased.inDoubt() && !channel.resentInDoubt()) {
+            return lookUp(leased); // The provider finds it only by its former address and text.
+        }
+        return objection.isPresent()
+                ? delivery -> delivery.drop(objection.get(), now)
+                : delivery -> delivery.update(current);
+    }
+
+    private Consumer<Delivery> send(Delivery leased) {
+        var call = providers.send(leased.notice().channel(), message(leased), leased.inDoubt());
+        var now = clock.instant();
+        return switch (call) {
+            case Call.Answered(SendResult result) -> delivery -> delivery.on(result, now, retries);
+            case Call.Held(String cause) -> hold(leased, cause);
+        };
+    }
+
+    private Consumer<Delivery> lookUp(Delivery leased) {
+        var call = providers.lookUp(leased.notice().channel(), message(leased));
+        var now = clock.instant();
+        return switch (call) {
+            case Call.Answered(SendResult result) -> delivery -> delivery.onLookUp(result, now, retries);
+            case Call.Held(String cause) -> hold(leased, cause);
         };
     }
 
@@ -70,13 +96,27 @@ class SendDelivery {
                 notice.createdAt());
     }
 
-    /// The attempt was not made and does not count.
-    private static Consumer<Delivery> putOff(Delivery leased, Instant dueAt, String cause, Level level) {
+    /// Looks at the version again when the delivery is locked. [QuietHoursChanged] sees to any later change.
+    private Consumer<Delivery> keepQuiet(Delivery leased, Preferences wishes, Instant until) {
+        logWait(leased, until, "quiet hours", Level.INFO);
+        return delivery -> {
+            var changed = preferences.latest(wishes.userId()).version() != wishes.version();
+            delivery.putOff(changed ? clock.instant() : until);
+        };
+    }
+
+    /// This repeats for as long as the provider is guarded.
+    private Consumer<Delivery> hold(Delivery leased, String cause) {
+        var until = clock.instant().plus(settings.hold());
+        logWait(leased, until, cause, Level.DEBUG);
+        return delivery -> delivery.putOff(until);
+    }
+
+    private static void logWait(Delivery leased, Instant dueAt, String cause, Level level) {
         LOG.atLevel(level)
                 .addKeyValue("deliveryId", leased.getId())
                 .addKeyValue("cause", cause)
                 .addKeyValue("dueAt", dueAt)
                 .log("{} waits until {}: {}", leased.notice().inWords(), dueAt, cause);
-        return delivery -> delivery.putOff(dueAt);
     }
 }

@@ -5,10 +5,12 @@ import io.highwater.notification.channel.ProviderRecords;
 import io.highwater.notification.channel.Providers;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -41,23 +43,26 @@ public class TakeTurn {
         this.clock = clock;
     }
 
-    /// @param stored those whose outcome was stored; any other's lease has passed to another process
+    /// @param stored those whose outcome was stored
+    /// @param erased those that exist no more; any other's lease has passed to another process
     /// @param leased now to be attempted
-    record Turn(Map<UUID, Delivery> stored, List<Delivery> leased) {}
+    record Turn(Map<UUID, Delivery> stored, Set<UUID> erased, List<LeasedDelivery> leased) {}
 
     /// @param line  what this process attempts: first attempts or retries
     /// @param rooms how many more may be under way, by channel
     @Transactional
     Turn handle(DeliveryStatus line, Collection<Outcome> outcomes, Map<Channel, Integer> rooms) {
-        return new Turn(
-                outcomes.isEmpty() ? Map.of() : store(outcomes), rooms.isEmpty() ? List.of() : lease(line, rooms));
+        if (outcomes.isEmpty()) {
+            return new Turn(Map.of(), Set.of(), lease(line, rooms));
+        }
+        var ids = outcomes.stream().map(Outcome::deliveryId).toList();
+        var found = deliveries.findForUpdate(ids.toArray(UUID[]::new)).stream()
+                .collect(Collectors.toMap(Delivery::getId, Function.identity()));
+        var erased = ids.stream().filter(id -> !found.containsKey(id)).collect(Collectors.toSet());
+        return new Turn(store(outcomes, found), erased, lease(line, rooms));
     }
 
-    private Map<UUID, Delivery> store(Collection<Outcome> outcomes) {
-        var found = deliveries
-                .findForUpdate(outcomes.stream().map(Outcome::deliveryId).toArray(UUID[]::new))
-                .stream()
-                .collect(Collectors.toMap(Delivery::getId, Function.identity()));
+    private Map<UUID, Delivery> store(Collection<Outcome> outcomes, Map<UUID, Delivery> found) {
         var stored = new HashMap<UUID, Delivery>();
         for (var outcome : outcomes) {
             var delivery = found.get(outcome.deliveryId());
@@ -71,16 +76,24 @@ public class TakeTurn {
         return stored;
     }
 
-    private List<Delivery> lease(DeliveryStatus line, Map<Channel, Integer> rooms) {
+    private List<LeasedDelivery> lease(DeliveryStatus line, Map<Channel, Integer> rooms) {
+        if (rooms.isEmpty()) {
+            return List.of();
+        }
         var now = clock.instant();
         var due = deliveries.findDue(
                 line.name(),
                 rooms.keySet().stream().map(Channel::name).toArray(String[]::new),
                 rooms.values().toArray(Integer[]::new),
                 now);
-        due.forEach(delivery -> delivery.lease(
-                new Lease(UUID.randomUUID(), now.plus(leaseOf(delivery.notice().channel())))));
-        return due;
+        var leased = new ArrayList<LeasedDelivery>();
+        for (var row : due) {
+            var delivery = (Delivery) row[0];
+            delivery.lease(new Lease(
+                    UUID.randomUUID(), now.plus(leaseOf(delivery.notice().channel()))));
+            leased.add(new LeasedDelivery(delivery, (Long) row[1]));
+        }
+        return leased;
     }
 
     /// Longer than any call.

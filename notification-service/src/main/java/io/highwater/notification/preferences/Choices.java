@@ -36,18 +36,12 @@ public record Choices(
         return new Choices(contacts, List.of(), Set.of(), null, DEFAULT_LANGUAGE);
     }
 
-    /// The channels that news take at first: every one that is on, or the first of the user's order.
-    public List<Channel> firstChannels() {
-        return channelOrder.isEmpty() ? enabled() : inOrder().limit(1).toList();
-    }
-
-    /// Where to turn when `channel` could not deliver: nowhere unless the user chose an order.
-    public List<Channel> channelsAfter(Channel channel) {
-        var order = channelOrder.isEmpty() ? List.<Channel>of() : inOrder().toList();
-        return order.subList(order.indexOf(channel) + 1, order.size()).stream()
-                .filter(_ -> order.contains(channel))
-                .limit(1)
-                .toList();
+    /// The channels that news take: every one that is on, or the first of the user's order.
+    ///
+    /// @param failed those that could not deliver this news
+    public List<Channel> channelsExcept(Set<Channel> failed) {
+        var usable = inOrder().filter(channel -> !failed.contains(channel));
+        return (channelOrder.isEmpty() ? usable : usable.limit(1)).toList();
     }
 
     private Stream<Channel> inOrder() {

@@ -1,5 +1,6 @@
 package io.highwater.notification.preferences;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /// Port: preferences as stored.
@@ -11,4 +12,10 @@ public interface PreferenceStore {
     ///
     /// @return what is stored now, with its new version
     Preferences save(String userId, Choices choices);
+
+    /// Replaces the user's choices by none, and keeps the time. Waits for the transactions that make deliveries for
+    /// the user; new ones wait for the current transaction.
+    ///
+    /// @return what is stored now, with its new version
+    Preferences erase(String userId, Instant now);
 }

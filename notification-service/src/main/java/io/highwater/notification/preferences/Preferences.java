@@ -8,6 +8,13 @@ import java.util.Optional;
 ///
 /// @param version 0 for defaults, else how often the user has changed them; a higher one is newer
 public record Preferences(String userId, long version, Choices choices) {
+    static final long DEFAULTS = 0;
+
+    /// Whether the user has never chosen any.
+    public boolean areDefaults() {
+        return version == DEFAULTS;
+    }
+
     /// The address on a channel; empty when the user has none or switched the channel off.
     public Optional<String> address(Channel channel) {
         return Optional.ofNullable(choices.contacts().get(channel))
@@ -18,6 +25,14 @@ public record Preferences(String userId, long version, Choices choices) {
     /// @param event the event's name without its version
     public boolean wants(String event) {
         return !choices.optOut().contains(event);
+    }
+
+    /// Why the user does not want to hear of this event on this channel; empty when it is welcome.
+    public Optional<String> objectionTo(String event, Channel channel) {
+        if (!wants(event)) {
+            return Optional.of("the user has opted out of " + event);
+        }
+        return address(channel).isEmpty() ? Optional.of("the user has switched off " + channel) : Optional.empty();
     }
 
     /// Until when to leave the user alone; empty when news are welcome now.

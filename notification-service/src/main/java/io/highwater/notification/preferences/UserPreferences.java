@@ -1,47 +1,75 @@
 package io.highwater.notification.preferences;
 
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Reads preferences through the cache, and writes them past it.
 ///
-/// A writer replaces the copy after its commit; a reader that read before that commit cannot put the old one back,
-/// because the cache refuses lower versions. While the cache cannot be reached a stale copy may survive in it, for as
-/// long as copies live.
+/// A copy counts only if it has the stored version, which callers get with a query that they make anyway. So one that
+/// has missed a change does no harm. A reader cannot put an erased address back: the cache refuses lower versions.
 @Service
 public class UserPreferences {
+    /// An erasure locks all that belongs to a user, and other transactions lock some of it in their own order.
+    private static final RetryTemplate AFTER_DEADLOCK = new RetryTemplate(RetryPolicy.builder()
+            .includes(PessimisticLockingFailureException.class)
+            .delay(Duration.ofMillis(50))
+            .build());
+
     private final PreferenceStore store;
     private final PreferenceCache cache;
     private final DefaultContacts defaults;
     private final TransactionOperations transactions;
     private final ApplicationEventPublisher publisher;
+    private final Clock clock;
 
     UserPreferences(
             PreferenceStore store,
             PreferenceCache cache,
             DefaultContacts defaults,
             TransactionOperations transactions,
-            ApplicationEventPublisher publisher) {
+            ApplicationEventPublisher publisher,
+            Clock clock) {
         this.store = store;
         this.cache = cache;
         this.defaults = defaults;
         this.transactions = transactions;
         this.publisher = publisher;
+        this.clock = clock;
     }
 
-    /// The user's preferences; the defaults when the user never set any.
-    public Preferences of(String userId) {
-        return cache.find(userId).orElseGet(() -> latest(userId));
+    /// The user's preferences of this version, or later ones.
+    ///
+    /// @param version as just read from the database
+    public Preferences of(String userId, long version) {
+        if (version == Preferences.DEFAULTS) {
+            return defaultsOf(userId);
+        }
+        return cache.find(userId).filter(copy -> copy.version() == version).orElseGet(() -> refresh(userId));
     }
 
-    /// The same, but never a stale copy: for changing them.
+    /// The user's preferences as stored; the defaults when the user never set any.
     public Preferences latest(String userId) {
-        var loaded = store.find(userId).orElseGet(() -> new Preferences(userId, 0, Choices.of(defaults.of(userId))));
-        cache.keep(loaded);
-        return loaded;
+        return store.find(userId).orElseGet(() -> defaultsOf(userId));
+    }
+
+    /// The same, and the cache gets a copy.
+    public Preferences refresh(String userId) {
+        var latest = latest(userId);
+        cache.keep(latest);
+        return latest;
+    }
+
+    private Preferences defaultsOf(String userId) {
+        return new Preferences(userId, Preferences.DEFAULTS, Choices.of(defaults.of(userId)));
     }
 
     /// Replaces the user's preferences, in a transaction of its own. The cache and the listeners of
@@ -51,14 +79,31 @@ public class UserPreferences {
     /// @param expected whether preferences of this version may be replaced
     /// @throws ChangedMeanwhileException when they may not
     public Preferences change(String userId, Choices choices, LongPredicate expected) {
-        var saved = Objects.requireNonNull(transactions.execute(_ -> save(userId, choices, expected)));
+        var saved = Objects.requireNonNull(transactions.execute(_ -> checked(store.save(userId, choices), expected)));
         cache.keep(saved);
         publisher.publishEvent(new PreferencesChanged(userId));
         return saved;
     }
 
-    private Preferences save(String userId, Choices choices, LongPredicate expected) {
-        var saved = store.save(userId, choices);
+    /// Erases the user's preferences, and in the same transaction what the listeners of [UserErased] hold. The user
+    /// then has no channels, not even the default ones. Harmless for an unknown or an erased user.
+    ///
+    /// @param expected whether preferences of this version may be erased
+    /// @throws ChangedMeanwhileException when they may not
+    public void erase(String userId, LongPredicate expected) {
+        var none = AFTER_DEADLOCK.invoke(() -> transactions.execute(_ -> eraseStored(userId, expected)));
+        cache.keep(Objects.requireNonNull(none));
+    }
+
+    private Preferences eraseStored(String userId, LongPredicate expected) {
+        var former = latest(userId);
+        var none = checked(store.erase(userId, clock.instant()), expected);
+        publisher.publishEvent(
+                new UserErased(userId, List.copyOf(former.choices().contacts().values())));
+        return none;
+    }
+
+    private static Preferences checked(Preferences saved, LongPredicate expected) {
         // Only now no other transaction can change them any more.
         if (!expected.test(saved.version() - 1)) {
             throw new ChangedMeanwhileException();

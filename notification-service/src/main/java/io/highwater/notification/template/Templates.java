@@ -51,7 +51,8 @@ public final class Templates {
     public Text about(OrderEvent event, String language) {
         var name = event.getClass().getSimpleName();
         var fields = fields(event, language);
-        return new Text(fill(text(name + SUBJECT, language), fields), fill(text(name + ".body", language), fields));
+        return new Text(
+                fill(text(name + SUBJECT, language), fields), fill(text(name + ".body", language), fields), language);
     }
 
     private Map<String, String> fields(OrderEvent event, String language) {

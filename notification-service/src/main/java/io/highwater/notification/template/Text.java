@@ -1,12 +1,10 @@
 package io.highwater.notification.template;
 
-import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 
 /// What the customer reads.
 ///
-/// @param subject one line
+/// @param subject  one line
+/// @param language the one that the user had chosen
 @Embeddable
-public record Text(
-        @Column(updatable = false) String subject,
-        @Column(updatable = false) String body) {}
+public record Text(String subject, String body, String language) {}

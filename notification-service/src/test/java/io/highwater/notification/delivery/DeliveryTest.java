@@ -279,11 +279,12 @@ class DeliveryTest {
                 new Notice(
                         "event",
                         "OrderShipped.v1",
+                        "",
                         new UUID(0, 2),
                         "alice",
                         Channel.SMS,
                         "+15550000100",
-                        new Text("subject", "body"),
+                        new Text("subject", "body", "en"),
                         "",
                         NOW));
     }

@@ -18,22 +18,22 @@ class ChoicesTest {
     void withoutAnOrderEveryChannelThatIsOnIsTakenAtOnce() {
         var choices = Choices.of(CONTACTS);
 
-        assertThat(choices.firstChannels()).containsExactly(Channel.PUSH, Channel.EMAIL);
-        assertThat(choices.channelsAfter(Channel.PUSH)).isEmpty();
+        assertThat(choices.channelsExcept(Set.of())).containsExactly(Channel.PUSH, Channel.EMAIL);
+        assertThat(choices.channelsExcept(Set.of(Channel.PUSH))).containsExactly(Channel.EMAIL);
     }
 
     @Test
     void withAnOrderOneFollowsTheOtherAndWhatIsOffIsPassedOver() {
         var choices = choices(Channel.SMS, Channel.EMAIL);
 
-        assertThat(choices.firstChannels()).containsExactly(Channel.EMAIL);
-        assertThat(choices.channelsAfter(Channel.EMAIL)).containsExactly(Channel.PUSH);
-        assertThat(choices.channelsAfter(Channel.PUSH)).isEmpty();
+        assertThat(choices.channelsExcept(Set.of())).containsExactly(Channel.EMAIL);
+        assertThat(choices.channelsExcept(Set.of(Channel.EMAIL))).containsExactly(Channel.PUSH);
+        assertThat(choices.channelsExcept(Set.of(Channel.EMAIL, Channel.PUSH))).isEmpty();
     }
 
     @Test
-    void fromAChannelThatWasSwitchedOffMeanwhileThereIsNoNext() {
-        assertThat(choices(Channel.EMAIL).channelsAfter(Channel.SMS)).isEmpty();
+    void aChannelThatWasSwitchedOffMeanwhileHasANextOne() {
+        assertThat(choices(Channel.EMAIL).channelsExcept(Set.of(Channel.SMS))).containsExactly(Channel.EMAIL);
     }
 
     private static Choices choices(Channel... order) {

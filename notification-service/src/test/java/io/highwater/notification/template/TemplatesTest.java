@@ -44,7 +44,8 @@ class TemplatesTest {
         var templates = new Templates(TemplateFiles.read(new TemplateSettings(own)));
 
         assertThat(templates.languages().all()).containsExactly("de", "en", "fr");
-        assertThat(templates.about(placed(), "fr")).isEqualTo(new Text("Thanks!", "19.99 à payer, $1 \\ " + ORDER));
+        assertThat(templates.about(placed(), "fr"))
+                .isEqualTo(new Text("Thanks!", "19.99 à payer, $1 \\ " + ORDER, "fr"));
     }
 
     @Test

@@ -118,17 +118,26 @@ final class GuardedProvider {
     }
 
     Call send(OutboundMessage message, boolean inDoubt) {
+        Supplier<SendResult> send = () -> sendInTime(message);
+        return inBulkhead(inDoubt && !provider.channel().resentInDoubt() ? () -> ask(message, send) : send);
+    }
+
+    Call lookUp(OutboundMessage message) {
+        return inBulkhead(() -> ask(message, () -> new SendResult.Permanent("not found")));
+    }
+
+    private Call inBulkhead(Supplier<SendResult> call) {
         if (!bulkhead.tryAcquirePermission()) {
             return new Call.Held("too many calls under way");
         }
         try {
-            return sendInside(message, inDoubt);
+            return ifPermitted(call);
         } finally {
             bulkhead.onComplete();
         }
     }
 
-    private Call sendInside(OutboundMessage message, boolean inDoubt) {
+    private Call ifPermitted(Supplier<SendResult> call) {
         if (!rateLimiter.acquirePermission()) {
             return new Call.Held("rate limit reached");
         }
@@ -136,7 +145,7 @@ final class GuardedProvider {
             return new Call.Held("circuit breaker open");
         }
         var start = circuitBreaker.getCurrentTimestamp();
-        var result = inDoubt && !provider.channel().resentInDoubt() ? askThenSend(message) : sendInTime(message);
+        var result = call.get();
         var end = circuitBreaker.getCurrentTimestamp();
         failedAt = isProvidersFault(result) ? OptionalLong.of(end) : OptionalLong.empty();
         circuitBreaker.onResult(end - start, circuitBreaker.getTimestampUnit(), result);
@@ -148,12 +157,12 @@ final class GuardedProvider {
         return result instanceof SendResult.Retryable || result instanceof SendResult.Unknown;
     }
 
-    private SendResult askThenSend(OutboundMessage message) {
+    private SendResult ask(OutboundMessage message, Supplier<SendResult> ifNotFound) {
         var answer = inTime(() -> provider.lookUp(message), LookUp.CannotTell::new);
         return switch (answer) {
             case LookUp.Found(String reference) -> new SendResult.Sent(reference);
             case LookUp.Failed(SendResult result) -> result;
-            case LookUp.NotFound _ -> sendInTime(message);
+            case LookUp.NotFound _ -> ifNotFound.get();
             case LookUp.CannotTell(String cause) -> new SendResult.Unknown("still in doubt: " + cause);
         };
     }

@@ -17,6 +17,7 @@ import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.Providers;
+import io.highwater.notification.channel.Providers.Call;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -73,6 +74,11 @@ class GuardedProviders implements Providers, AutoCloseable {
     @Override
     public Call send(Channel channel, OutboundMessage message, boolean inDoubt) {
         return of(channel).send(message, inDoubt);
+    }
+
+    @Override
+    public Call lookUp(Channel channel, OutboundMessage message) {
+        return of(channel).lookUp(message);
     }
 
     @Override

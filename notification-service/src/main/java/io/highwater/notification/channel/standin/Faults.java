@@ -1,10 +1,12 @@
 package io.highwater.notification.channel.standin;
 
 import io.highwater.notification.channel.Channel;
+import io.highwater.outbox.AfterCommit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -94,6 +96,14 @@ public final class Faults {
                 .param("channel", channel.name())
                 .update();
         dropCopy();
+    }
+
+    /// Lifts what was set over REST for one of these recipients.
+    void liftFor(Set<String> addresses) {
+        jdbc.sql("DELETE FROM stand_in_fault WHERE address = ANY (:addresses)")
+                .param("addresses", addresses.toArray(String[]::new))
+                .update();
+        AfterCommit.run(this::dropCopy);
     }
 
     /// Uses up one of `failNext`; false when there was none left.

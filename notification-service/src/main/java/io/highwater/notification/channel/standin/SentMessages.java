@@ -3,7 +3,6 @@ package io.highwater.notification.channel.standin;
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.Masked;
 import io.highwater.notification.channel.OutboundMessage;
-import io.highwater.notification.channel.ProviderRecords;
 import io.highwater.outbox.AfterCommit;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,14 +18,17 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// What the stand-in has "sent": the provider's own book.
 ///
 /// Thread-safety: any thread.
-public final class SentMessages implements ProviderRecords {
+public final class SentMessages {
+    /// The user may have been erased during the call. With the lock, an erasure that comes later sees the new row.
     private static final String INSERT = """
         INSERT INTO stand_in_message (channel, delivery_id, address, subject, body, sent_at, copies)
         SELECT channel, id::uuid, address, subject, body, min(at::timestamptz), count(*)
         FROM unnest(:channels, :ids, :addresses, :subjects, :bodies, :times)
             AS m (channel, id, address, subject, body, at)
+        WHERE EXISTS (SELECT 1 FROM delivery d WHERE d.id = m.id::uuid FOR KEY SHARE)
         GROUP BY channel, id, address, subject, body
-        ON CONFLICT (channel, delivery_id) DO UPDATE SET copies = stand_in_message.copies + excluded.copies
+        ON CONFLICT (channel, delivery_id) DO UPDATE SET copies = stand_in_message.copies + excluded.copies,
+            address = excluded.address, subject = excluded.subject, body = excluded.body
         """;
 
     private final JdbcClient jdbc;
@@ -50,12 +52,13 @@ public final class SentMessages implements ProviderRecords {
         }
         return statement(INSERT + "RETURNING copies", List.of(note))
                         .query(Integer.class)
-                        .single()
+                        .optional()
+                        .orElse(1)
                 == 1;
     }
 
-    @Override
-    public void store() {
+    /// As [ProviderRecords#store].
+    void store() {
         var notes = List.copyOf(unstored);
         if (!notes.isEmpty()) {
             statement(INSERT, notes).update();

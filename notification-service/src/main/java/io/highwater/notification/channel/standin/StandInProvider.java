@@ -2,7 +2,6 @@ package io.highwater.notification.channel.standin;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.LookUp;
-import io.highwater.notification.channel.Masked;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.SendResult;
@@ -96,7 +95,6 @@ public final class StandInProvider implements Provider {
         LOG.atLevel(first ? Level.DEBUG : Level.INFO)
                 .addKeyValue("channel", channel)
                 .addKeyValue("deliveryId", message.deliveryId())
-                .addKeyValue("address", Masked.address(channel, message.address()))
                 .addKeyValue("subject", message.subject())
                 .log(
                         first ? "would have sent {} \"{}\"" : "{} \"{}\" had been sent already, same idempotency key",

@@ -7,6 +7,7 @@ import io.highwater.notification.delivery.Attempt.Outcome;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DeliveryView;
 import io.highwater.notification.delivery.DeliveryViews;
+import io.highwater.notification.delivery.DeliveryViews.Filter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -109,8 +110,10 @@ class JdbcDeliveryViews implements DeliveryViews {
                 case PENDING, DEAD_LETTERED, RETRYING -> Optional.of(dueAt);
                 case SENT, UNDELIVERABLE, PARKED -> Optional.<Instant>empty();
             };
+            var calls =
+                    attempts.stream().filter(attempt -> !attempt.wasDropped()).count();
             var inDoubt = attempts.stream()
-                    .anyMatch(attempt -> attempt.outcome() == Outcome.UNKNOWN && attempt.number() < attempts.size());
+                    .anyMatch(attempt -> attempt.outcome() == Outcome.UNKNOWN && attempt.number() < calls);
             return new DeliveryView(
                     seq,
                     id,

@@ -4,6 +4,7 @@ import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DeliveryViews.Filter;
 import io.highwater.notification.delivery.Redrive;
 import io.highwater.notification.delivery.Redrives;
+import io.highwater.notification.delivery.Redrives.Candidate;
 import java.time.Clock;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -96,7 +97,7 @@ class JdbcRedrives implements Redrives {
                         outcome(row.getString("outcome"))))
                 .list();
         found.stream().filter(redrive -> redrive.deliveries().isEmpty()).forEach(this::count);
-        return found.stream().filter(redrive -> !redrive.deliveries().isEmpty()).toList();
+        return found;
     }
 
     private Map<DeliveryStatus, Long> outcome(String stored) {

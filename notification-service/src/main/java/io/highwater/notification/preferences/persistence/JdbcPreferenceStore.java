@@ -8,8 +8,10 @@ import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.QuietHours;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -85,6 +87,21 @@ class JdbcPreferenceStore implements PreferenceStore {
                 .update();
         choices.contacts().forEach((channel, contact) -> insert(userId, channel, contact));
         return new Preferences(userId, version, choices);
+    }
+
+    @Override
+    @Transactional
+    public Preferences erase(String userId, Instant now) {
+        jdbc.sql("SELECT pg_advisory_xact_lock(erasure_lock(:userId))")
+                .param("userId", userId)
+                .query()
+                .singleRow();
+        var none = save(userId, Choices.of(Map.of()));
+        jdbc.sql("UPDATE preference SET erased_at = greatest(erased_at, :now) WHERE user_id = :userId")
+                .param("userId", userId)
+                .param("now", now.atOffset(ZoneOffset.UTC))
+                .update();
+        return none;
     }
 
     private void insert(String userId, Channel channel, Contact contact) {

@@ -47,7 +47,13 @@ record PreferencesBody(
     private static final String TIME = "^([01][0-9]|2[0-3]):[0-5][0-9]$";
     private static final String NO_TIME = "must be a time of the day such as 22:30";
 
-    record ChannelBody(boolean enabled, @Nullable String address) {}
+    record ChannelBody(boolean enabled, @Nullable String address) {
+        /// Without the address: at level DEBUG, Spring logs each body.
+        @Override
+        public String toString() {
+            return "ChannelBody[enabled=" + enabled + "]";
+        }
+    }
 
     /// @param from     `HH:mm`, as is `until`
     /// @param timeZone IANA name

@@ -11,14 +11,19 @@ import io.highwater.outbox.web.UserId;
 import io.highwater.outbox.web.Violations;
 import io.highwater.rest.Caller;
 import jakarta.validation.Valid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.validation.Errors;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// What a user wants to hear, and where.
@@ -26,6 +31,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/users/{userId}/preferences")
 class PreferencesController {
+    private static final Logger LOG = LoggerFactory.getLogger(PreferencesController.class);
+
     private final UserPreferences preferences;
     private final Templates templates;
     private final Providers providers;
@@ -38,7 +45,7 @@ class PreferencesController {
 
     @GetMapping
     ResponseEntity<PreferencesBody> get(@PathVariable @UserId String userId) {
-        return answer(preferences.latest(Caller.current().own(userId)));
+        return answer(preferences.refresh(Caller.current().own(userId)));
     }
 
     @PutMapping
@@ -56,6 +63,20 @@ class PreferencesController {
         } catch (ChangedMeanwhileException _) {
             throw EntityTags.refusal(ifMatch);
         }
+    }
+
+    /// Erases the user's contact data and messages.
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void erase(
+            @PathVariable @UserId String userId, @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
+        try {
+            preferences.erase(
+                    Caller.current().own(userId), version -> EntityTags.allow(ifMatch, String.valueOf(version)));
+        } catch (ChangedMeanwhileException _) {
+            throw EntityTags.refusal(ifMatch);
+        }
+        LOG.info("erased the contact data and messages of {}, as {} asked", userId, Caller.name("a client"));
     }
 
     private static ResponseEntity<PreferencesBody> answer(Preferences preferences) {

@@ -1,0 +1,34 @@
+package io.highwater.notification.delivery;
+
+import io.highwater.notification.channel.ProviderRecords;
+import io.highwater.notification.preferences.Contact;
+import io.highwater.notification.preferences.UserErased;
+import java.util.HashSet;
+import java.util.List;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Service;
+
+/// Use case: the deliveries of an erased user are deleted, also those that wait and the dead letters.
+@Service
+class EraseDeliveries {
+    private final Deliveries deliveries;
+    private final ProviderRecords records;
+
+    EraseDeliveries(Deliveries deliveries, ProviderRecords records) {
+        this.deliveries = deliveries;
+        this.records = records;
+    }
+
+    @EventListener
+    void on(UserErased erased) {
+        var addresses =
+                new HashSet<>(erased.contacts().stream().map(Contact::address).toList());
+        List<String> deleted;
+        // The statement may wait for a failing delivery, and then misses its successor on the next channel.
+        do {
+            deleted = deliveries.deleteAllOf(erased.userId());
+            addresses.addAll(deleted);
+        } while (!deleted.isEmpty());
+        records.forget(addresses);
+    }
+}

@@ -1,0 +1,225 @@
+package io.highwater.notification;
+
+import static io.highwater.notification.Customer.SOON;
+import static io.highwater.notification.Customer.channels;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.contracts.orders.OrderShipped;
+import io.highwater.notification.channel.DeliveryReports;
+import io.highwater.notification.channel.SendResult;
+import io.highwater.notification.preferences.PreferenceStore;
+import io.highwater.notification.preferences.UserPreferences;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// An erasure meets each step of a delivery. The system tests' `PersonalDataIT` searches the whole platform.
+@ExtendWith(OutputCaptureExtension.class)
+class ErasureIT {
+    private final Processes processes = Processes.RUNNING;
+    private final Customer user = new Customer();
+
+    @Test
+    void whatWasSentWhatFailedAndWhatWaitsIsGoneButNothingOfOthers() {
+        var other = new Customer();
+        other.chooses(channels(other.number));
+        other.orders();
+        user.chooses(channels(user.number, user.mailbox));
+        user.fault(user.number, "\"failRate\": 1");
+        user.orders();
+        user.orders();
+        user.awaitDeliveries("EMAIL SENT", "EMAIL SENT", "SMS DEAD_LETTERED injected: unavailable", "SMS PENDING");
+        assertThat(tablesWithData()).containsExactly("contact", "delivery", "stand_in_fault", "stand_in_message");
+
+        erase();
+        processes.relay();
+
+        assertThat(tablesWithData()).isEmpty();
+        other.awaitDeliveries("SMS SENT");
+        other.assertReceivedAt(other.number);
+    }
+
+    @Test
+    void anUnknownUserCanBeErasedTwiceAndThenHasNoDefaultChannels() {
+        erase();
+        erase();
+        user.orders();
+
+        assertThat(user.deliveries()).isEmpty();
+        assertThat(processes.get(user.preferences).get("channels")).isEmpty();
+    }
+
+    @Test
+    void aUserWhoComesBackHearsOnlyOfNewEvents() {
+        var old = user.orders();
+        erase();
+        user.chooses(channels(user.newNumber));
+
+        processes.hear(old);
+        assertThat(user.deliveries()).isEmpty();
+
+        user.orders();
+        user.awaitDeliveries("SMS SENT");
+    }
+
+    @Test
+    void aCopyThatTheErasureCouldNotReachIsReplacedAndNotUsed() {
+        user.chooses(channels(user.number));
+        processes.preferencesOfOtherInstance().erase(user.id, _ -> true);
+
+        user.orders();
+
+        assertThat(tablesWithData()).isEmpty();
+        assertThat(processes.cache().find(user.id).orElseThrow().choices().contacts())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itWaitsForDeliveriesThatAreBeingMade(boolean hasChosen) {
+        if (hasChosen) {
+            user.chooses(channels(user.number, user.mailbox));
+        }
+
+        inTransactionBeside(() -> {
+            user.orders();
+            return blocked(this::erase);
+        });
+
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    @Test
+    void anEventWaitsForIt() {
+        user.chooses(channels(user.number));
+
+        inTransactionBeside(() -> {
+            processes.ofWorker(PreferenceStore.class).erase(user.id, Instant.now());
+            return blocked(user::orders);
+        });
+
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    @Test
+    void itFindsTheDeliveryOnTheNextChannelThatIsBeingMade() {
+        user.chooses(channels(user.number, user.mailbox), "\"channelOrder\": [\"SMS\"]");
+        user.orders();
+        user.awaitDeliveries("SMS SENT");
+
+        inTransactionBeside(() -> {
+            var sms = user.sql("SELECT id FROM delivery WHERE user_id = :user")
+                    .query(UUID.class)
+                    .single();
+            processes.ofWorker(DeliveryReports.class).heard(sms, 1, new SendResult.Permanent("no such number"));
+            return blocked(this::erase);
+        });
+
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    /// The calls wait for the faults' rows, which the erasure has locked.
+    @Test
+    void callsThatAreUnderWayLeaveNothing(CapturedOutput log) {
+        user.chooses(channels(user.number, user.mailbox));
+        user.fault(user.number, "\"failNext\": 1");
+        user.fault(user.mailbox, "\"failNext\": 1");
+
+        inTransactionBeside(() -> {
+            processes
+                    .jdbc()
+                    .sql("SELECT FROM stand_in_fault WHERE address IN (?, ?) FOR UPDATE")
+                    .params(user.number, user.mailbox)
+                    .query()
+                    .listOfRows();
+            var order = blocked(user::orders);
+            processes.ofWorker(UserPreferences.class).erase(user.id, _ -> true);
+            return order;
+        });
+
+        var line = " to %s: the user was erased during the attempt".formatted(user.id);
+        SOON.untilAsserted(() -> assertThat(log).contains("SMS" + line, "e-mail" + line));
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    @Test
+    void theAuditOfARedriveStays() {
+        user.chooses(channels(user.number));
+        user.fault(user.number, "\"failNext\": 1");
+        user.orders();
+        user.awaitDeliveries("SMS DEAD_LETTERED injected: unavailable");
+        processes.post("/dlq/redrive", "{\"selection\": {\"userId\": \"%s\"}, \"reason\": \"x\"}".formatted(user.id));
+
+        erase();
+
+        assertThat(processes.get("/dlq/redrives").findValuesAsString("userId")).contains(user.id);
+    }
+
+    /// The listener writes this error to the log and into a header of the dead letter.
+    @Test
+    void aDeliveryThatTheDatabaseRefusesIsNotQuoted(CapturedOutput log) {
+        user.chooses(channels(user.number, user.mailbox));
+
+        assertThatThrownBy(() -> processes.hear(new OrderShipped(user.order, user.id, "T\0", Instant.now())))
+                .extracting(Throwables::getStackTrace)
+                .asString()
+                .contains("0x00")
+                .doesNotContain(user.number, user.mailbox);
+        assertThat(log).doesNotContain(user.number, user.mailbox);
+    }
+
+    private void erase() {
+        assertThat(processes.delete(user.preferences).statusCode()).isEqualTo(204);
+    }
+
+    /// Commits, and then waits for what the transaction has started.
+    private void inTransactionBeside(Supplier<CompletableFuture<Void>> transaction) {
+        assertThat(processes
+                        .ofWorker(TransactionTemplate.class)
+                        .<CompletableFuture<Void>>execute(_ -> transaction.get()))
+                .succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    /// Runs `work` beside the current transaction, and returns when something waits for a lock of that.
+    private CompletableFuture<Void> blocked(Runnable work) {
+        var jdbc = processes.jdbc();
+        int holder = jdbc.sql("SELECT pg_backend_pid()").query(Integer.class).single();
+        var waiting = jdbc.sql("SELECT count(*) FROM pg_locks WHERE NOT granted AND ? = ANY (pg_blocking_pids(pid))")
+                .param(holder)
+                .query(Integer.class);
+        var running = CompletableFuture.runAsync(work, Thread::startVirtualThread);
+        SOON.until(() -> waiting.single() > 0);
+        return running;
+    }
+
+    /// Those that have an address or a text of the user.
+    private List<String> tablesWithData() {
+        var patterns = Stream.of(user.number, user.mailbox, "Order " + user.order)
+                .map(text -> "%" + text + "%")
+                .toArray(String[]::new);
+        return user
+                .sql("SELECT tablename FROM pg_tables WHERE schemaname = 'public' ORDER BY 1")
+                .query(String.class)
+                .list()
+                .stream()
+                .filter(table -> user.sql(
+                                "SELECT EXISTS (SELECT FROM " + table + " t WHERE t::text LIKE ANY (:patterns))")
+                        .param("patterns", patterns)
+                        .query(Boolean.class)
+                        .single())
+                .toList();
+    }
+}
