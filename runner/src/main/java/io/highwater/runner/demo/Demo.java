@@ -130,7 +130,11 @@ public final class Demo {
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("its notifications are %s".formatted(deliveries));
+        throw new DemoException(
+                deliveries.isEmpty()
+                        ? "it has no notifications; if %s was erased or has no channels, set the preferences again"
+                                .formatted(wish.userId())
+                        : "its notifications are %s".formatted(deliveries));
     }
 
     /// The final event was sent on every channel that the user chose, and nothing else is under way.
