@@ -1,8 +1,8 @@
 -- Language and event are empty in the deliveries of an earlier release, which therefore keep their text.
 ALTER TABLE delivery
-    ADD COLUMN language varchar(64) NOT NULL DEFAULT '',    -- of subject and body
-    ADD COLUMN event    text        NOT NULL DEFAULT '',    -- as JSON, to write them in another language
-    ADD COLUMN put_off  boolean     NOT NULL DEFAULT false; -- due_at is no wait that a failed attempt asks for
+    ADD COLUMN language      varchar(64) NOT NULL DEFAULT '', -- of subject and body
+    ADD COLUMN event         text        NOT NULL DEFAULT '', -- as JSON, to write them in another language
+    ADD COLUMN put_off_after integer     NOT NULL DEFAULT 0;  -- attempts that it had when it was last put off
 
 -- Events up to this time make no deliveries. It stays when the user chooses channels again.
 ALTER TABLE preference ADD COLUMN erased_at timestamptz;
@@ -29,3 +29,14 @@ BEGIN
 END $$;
 
 CREATE TRIGGER delete_stand_in_message AFTER DELETE ON delivery FOR EACH ROW EXECUTE FUNCTION delete_stand_in_message();
+
+-- A fault can outlive the contact that it was set for. The erasure of that user must still find it.
+ALTER TABLE stand_in_fault ADD COLUMN user_id varchar(128);
+
+CREATE FUNCTION note_user_of_fault() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE stand_in_fault SET user_id = OLD.user_id WHERE channel = OLD.channel AND address = OLD.address;
+    RETURN NULL;
+END $$;
+
+CREATE TRIGGER note_user_of_fault AFTER DELETE ON contact FOR EACH ROW EXECUTE FUNCTION note_user_of_fault();

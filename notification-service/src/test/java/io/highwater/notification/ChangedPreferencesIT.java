@@ -5,9 +5,12 @@ import static io.highwater.notification.Customer.quietNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.notification.channel.Channel;
+import io.highwater.notification.channel.DeliveryReports;
+import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.Contact;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -100,14 +103,7 @@ class ChangedPreferencesIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anSmsInDoubtGoesToTheNewNumberOnlyIfItDidNotGoOut(boolean wentOut) {
-        user.chooses(channels(user.number));
-        user.fault(user.number, "\"failNext\": 1, \"failure\": \"ANSWER_LOST\"");
-        user.orders();
-        user.awaitDeliveries("SMS DEAD_LETTERED injected: answer lost");
-        if (!wentOut) {
-            user.sql("DELETE FROM stand_in_message USING delivery WHERE id = delivery_id AND user_id = :user")
-                    .update();
-        }
+        leaveSmsInDoubt(wentOut);
 
         user.chooses(channels(user.newNumber));
         processes.relay();
@@ -135,13 +131,58 @@ class ChangedPreferencesIT {
     @Test
     void anSmsThatWasCutOffStillWaitsUntilTheProviderCanTell() {
         during(Wait.QUIET_HOURS, () -> {
-            user.sql("UPDATE delivery SET attempts = 1, in_doubt = true, put_off = false WHERE user_id = :user")
+            user.sql("UPDATE delivery SET attempts = 1, in_doubt = true WHERE user_id = :user")
                     .update();
             user.chooses(channels(user.number));
         });
 
         user.awaitQuiet();
         user.assertReceivedAt();
+    }
+
+    @Test
+    void anOptOutThatIsTakenBackWithinTheQuietHoursLosesNothing() {
+        during(Wait.QUIET_HOURS, () -> user.chooses(channels(), quietNow()));
+        user.awaitQuiet();
+
+        user.chooses(channels(user.number));
+
+        user.awaitDeliveries("SMS SENT");
+    }
+
+    @Test
+    void anSmsThatDidNotReachTheFormerNumberGoesToTheNewOne() {
+        leaveSmsInDoubt(false);
+        user.chooses(channels(user.newNumber));
+
+        var sms = user.sql("SELECT id FROM delivery WHERE user_id = :user")
+                .query(UUID.class)
+                .single();
+        processes.ofWorker(DeliveryReports.class).heard(sms, 1, new SendResult.Permanent("no such number"));
+
+        user.awaitDeliveries("SMS SENT");
+        user.assertReceivedAt(user.newNumber);
+    }
+
+    @Test
+    void anSmsInDoubtIsNotSentAfterAnOptOut() {
+        leaveSmsInDoubt(false);
+        user.chooses(channels());
+        processes.relay();
+
+        user.awaitDeliveries(SWITCHED_OFF);
+        user.assertReceivedAt();
+    }
+
+    private void leaveSmsInDoubt(boolean wentOut) {
+        user.chooses(channels(user.number));
+        user.fault(user.number, "\"failNext\": 1, \"failure\": \"ANSWER_LOST\"");
+        user.orders();
+        user.awaitDeliveries("SMS DEAD_LETTERED injected: answer lost");
+        if (!wentOut) {
+            user.sql("DELETE FROM stand_in_message USING delivery WHERE id = delivery_id AND user_id = :user")
+                    .update();
+        }
     }
 
     private void changePastTheCache(Map<Channel, Contact> contacts) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.channel.SendResult;
+import io.highwater.notification.preferences.ChangedMeanwhileException;
 import io.highwater.notification.preferences.PreferenceStore;
 import io.highwater.notification.preferences.UserPreferences;
 import java.time.Duration;
@@ -152,6 +153,53 @@ class ErasureIT {
 
         var line = " to %s: the user was erased during the attempt".formatted(user.id);
         SOON.untilAsserted(() -> assertThat(log).contains("SMS" + line, "e-mail" + line));
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    @Test
+    void aFaultForAFormerNumberIsErasedToo() {
+        user.chooses(channels(user.number));
+        user.fault(user.number, "\"failRate\": 1");
+        user.chooses(channels(user.newNumber));
+
+        erase();
+
+        assertThat(tablesWithData()).isEmpty();
+    }
+
+    @Test
+    void aRefusedErasureChangesNothing() {
+        user.chooses(channels(user.number));
+
+        assertThatThrownBy(() -> processes.ofWorker(UserPreferences.class).erase(user.id, version -> version == 0))
+                .isInstanceOf(ChangedMeanwhileException.class);
+
+        assertThat(tablesWithData()).containsExactly("contact");
+    }
+
+    /// A real deadlock would choose its victim by the clock. The sequence counts beyond the rollback.
+    @Test
+    void itIsRepeatedAfterADeadlock() {
+        user.orders();
+        user.awaitDeliveries("EMAIL SENT", "PUSH SENT");
+        processes.jdbc().sql("""
+            CREATE SEQUENCE deletions;
+            CREATE FUNCTION deadlock_once() RETURNS trigger LANGUAGE plpgsql AS $$
+            BEGIN
+                IF nextval('deletions') = 1 THEN RAISE deadlock_detected; END IF;
+                RETURN NULL;
+            END $$;
+            CREATE TRIGGER deadlock_once AFTER DELETE ON delivery FOR EACH ROW EXECUTE FUNCTION deadlock_once()
+            """).update();
+        try {
+            erase();
+        } finally {
+            processes
+                    .jdbc()
+                    .sql("DROP FUNCTION deadlock_once CASCADE; DROP SEQUENCE deletions")
+                    .update();
+        }
+
         assertThat(tablesWithData()).isEmpty();
     }
 

@@ -8,6 +8,8 @@ public interface ProviderRecords {
     /// one thread at a time.
     void store();
 
-    /// Deletes what names one of these addresses, with the current transaction. A message is deleted with its delivery.
-    void forget(Set<String> addresses);
+    /// Deletes what names an address of the user, with the current transaction. A message is deleted with its delivery.
+    ///
+    /// @param addresses those of the user's deliveries
+    void forget(String userId, Set<String> addresses);
 }

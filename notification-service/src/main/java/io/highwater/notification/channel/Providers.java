@@ -12,8 +12,8 @@ public interface Providers {
     /// the channel is not simply sent again.
     Call send(Channel channel, OutboundMessage message, boolean inDoubt);
 
-    /// Only asks whether an earlier attempt went out: [SendResult.Sent] if it did, [SendResult.Unknown] if the provider
-    /// cannot tell, and any other result if it did not.
+    /// Only asks what became of an earlier attempt: [SendResult.Unknown] if the provider cannot tell, and
+    /// [SendResult.Permanent] also if it has not got the message.
     Call lookUp(Channel channel, OutboundMessage message);
 
     /// As [Provider#objectionTo].

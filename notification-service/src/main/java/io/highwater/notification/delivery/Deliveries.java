@@ -123,7 +123,7 @@ public interface Deliveries extends Repository<Delivery, UUID> {
     @Query(nativeQuery = true, value = """
         UPDATE delivery SET due_at = least(due_at, :dueAt) WHERE id = ANY (ARRAY(
             SELECT id FROM delivery
-            WHERE if_open(status, user_id) = :userId AND (attempts = 0 OR put_off OR lease_id IS NOT NULL)
+            WHERE if_open(status, user_id) = :userId AND (put_off_after = attempts OR lease_id IS NOT NULL)
             ORDER BY id FOR NO KEY UPDATE))\
         """)
     int endQuiet(String userId, Instant dueAt);

@@ -57,9 +57,9 @@ public class Delivery extends Aggregate<UUID> {
     /// Earliest time of the next attempt; without meaning once the delivery has ended.
     private Instant dueAt;
 
-    /// Whether it was put off since its last attempt.
+    /// How many attempts it had when it was last put off.
     @SuppressWarnings("UnusedVariable") // Deliveries.endQuiet reads the column.
-    private boolean putOff;
+    private int putOffAfter;
 
     /// Attempts that do not count any more, because an operator sent the delivery on its way again.
     private int forgiven;
@@ -106,7 +106,7 @@ public class Delivery extends Aggregate<UUID> {
     /// The attempt was not made, and does not count.
     void putOff(Instant until) {
         dueAt = until;
-        putOff = true;
+        putOffAfter = attempts;
         lease = null;
     }
 
@@ -122,15 +122,15 @@ public class Delivery extends Aggregate<UUID> {
         end(DeliveryStatus.UNDELIVERABLE, Outcome.PERMANENT, Attempt.DROPPED + reason, now);
     }
 
-    /// The provider was only asked about the attempt in doubt. A failure says nothing about the user's new address, so
+    /// The provider was only asked about the attempt in doubt. A refusal says nothing about the user's new address, so
     /// it just ends the doubt.
     void onLookUp(SendResult result, Instant now, RetryPolicy retries) {
         requireOpen();
-        if (result instanceof SendResult.Sent || result instanceof SendResult.Unknown) {
-            on(result, now, retries);
-        } else {
-            note(Outcome.RETRYABLE, "the attempt in doubt was not delivered", now);
+        if (result instanceof SendResult.Permanent(String cause)) {
+            note(Outcome.RETRYABLE, cause, now);
             dueAt = now;
+        } else {
+            on(result, now, retries);
         }
     }
 
@@ -239,7 +239,6 @@ public class Delivery extends Aggregate<UUID> {
             history = new LinkedHashSet<>(); // JPA would read the stored set, which is empty, before it adds to it.
         }
         attempts++;
-        putOff = false;
         inDoubt = outcome == Outcome.UNKNOWN;
         history.add(new Attempt(attempts, now, outcome, cause));
         lease = null;

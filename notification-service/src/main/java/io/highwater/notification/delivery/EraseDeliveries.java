@@ -1,7 +1,6 @@
 package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.ProviderRecords;
-import io.highwater.notification.preferences.Contact;
 import io.highwater.notification.preferences.UserErased;
 import java.util.HashSet;
 import java.util.List;
@@ -21,14 +20,13 @@ class EraseDeliveries {
 
     @EventListener
     void on(UserErased erased) {
-        var addresses =
-                new HashSet<>(erased.contacts().stream().map(Contact::address).toList());
+        var addresses = new HashSet<String>();
         List<String> deleted;
         // The statement may wait for a failing delivery, and then misses its successor on the next channel.
         do {
             deleted = deliveries.deleteAllOf(erased.userId());
             addresses.addAll(deleted);
         } while (!deleted.isEmpty());
-        records.forget(addresses);
+        records.forget(erased.userId(), addresses);
     }
 }

@@ -52,12 +52,14 @@ class SendDelivery {
             return delivery -> delivery.onCutOff(now, settledAfter, retries);
         }
         var wishes = preferences.of(notice.userId(), preferencesVersion);
+        var quietUntil = wishes.quietUntil(now);
+        if (quietUntil.isPresent()) {
+            return keepQuiet(leased, wishes, quietUntil.get()); // By then, an opt-out may be taken back.
+        }
         var objection = wishes.objectionTo(notice.eventName(), channel);
         var current = notices.updated(notice, wishes);
         if (objection.isEmpty() && current.equals(notice)) {
-            return wishes.quietUntil(now)
-                    .map(until -> keepQuiet(leased, wishes, until))
-                    .orElseGet(() -> send(leased));
+            return send(leased);
         }
         if (leased.inDoubt() && !channel.resentInDoubt()) {
             return lookUp(leased); // The provider finds it only by its former address and text.

@@ -2,7 +2,6 @@ package io.highwater.notification.preferences;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.springframework.context.ApplicationEventPublisher;
@@ -96,10 +95,8 @@ public class UserPreferences {
     }
 
     private Preferences eraseStored(String userId, LongPredicate expected) {
-        var former = latest(userId);
         var none = checked(store.erase(userId, clock.instant()), expected);
-        publisher.publishEvent(
-                new UserErased(userId, List.copyOf(former.choices().contacts().values())));
+        publisher.publishEvent(new UserErased(userId));
         return none;
     }
 

@@ -33,6 +33,17 @@ class DeliveryTest {
     }
 
     @Test
+    void aLookUpKeepsADoubtAndParksWhatOurSetUpHasStopped() {
+        var delivery = retrying(1);
+
+        delivery.onLookUp(SILENT, NOW, retries);
+        assertThat(delivery.inDoubt()).isTrue();
+
+        delivery.onLookUp(new SendResult.Misconfigured("canceled at Twilio"), NOW, retries);
+        assertThat(delivery.status()).isEqualTo(DeliveryStatus.PARKED);
+    }
+
+    @Test
     void theLogSaysWhatFollowsAFailedAttempt() {
         var slowDown = new SendResult.Retryable("busy", Optional.of(Duration.ofSeconds(20)), Duration.ZERO);
 

@@ -123,7 +123,7 @@ final class GuardedProvider {
     }
 
     Call lookUp(OutboundMessage message) {
-        return inBulkhead(() -> ask(message, () -> new SendResult.Permanent("not found")));
+        return inBulkhead(() -> ask(message, () -> new SendResult.Permanent("the attempt in doubt did not go out")));
     }
 
     private Call inBulkhead(Supplier<SendResult> call) {

@@ -48,4 +48,10 @@ record FaultRequest(
                 Objects.requireNonNullElse(failRate, 0.0),
                 Duration.ofMillis(Objects.requireNonNullElse(delayMs, 0L)));
     }
+
+    /// Without the recipient: at level DEBUG, Spring logs each body.
+    @Override
+    public String toString() {
+        return "FaultRequest[" + failure + "]";
+    }
 }

@@ -98,9 +98,11 @@ public final class Faults {
         dropCopy();
     }
 
-    /// Lifts what was set over REST for one of these recipients.
-    void liftFor(Set<String> addresses) {
-        jdbc.sql("DELETE FROM stand_in_fault WHERE address = ANY (:addresses)")
+    /// Lifts what was set over REST for one of these addresses, or for a deleted contact of the user: the trigger
+    /// `note_user_of_fault` marks those.
+    void liftFor(String userId, Set<String> addresses) {
+        jdbc.sql("DELETE FROM stand_in_fault WHERE address = ANY (:addresses) OR user_id = :userId")
+                .param("userId", userId)
                 .param("addresses", addresses.toArray(String[]::new))
                 .update();
         AfterCommit.run(this::dropCopy);

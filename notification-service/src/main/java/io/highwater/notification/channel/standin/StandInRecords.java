@@ -21,7 +21,7 @@ class StandInRecords implements ProviderRecords {
     }
 
     @Override
-    public void forget(Set<String> addresses) {
-        faults.liftFor(addresses);
+    public void forget(String userId, Set<String> addresses) {
+        faults.liftFor(userId, addresses);
     }
 }
