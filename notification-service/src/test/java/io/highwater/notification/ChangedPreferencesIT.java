@@ -2,6 +2,8 @@ package io.highwater.notification;
 
 import static io.highwater.notification.Customer.channels;
 import static io.highwater.notification.Customer.quietNow;
+import static io.highwater.notification.Interleavings.blocked;
+import static io.highwater.notification.Interleavings.inTransactionBeside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.notification.channel.Channel;
@@ -9,6 +11,7 @@ import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.Contact;
+import io.highwater.notification.preferences.PreferenceStore;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -159,6 +162,24 @@ class ChangedPreferencesIT {
                 .query(UUID.class)
                 .single();
         processes.ofWorker(DeliveryReports.class).heard(sms, 1, new SendResult.Permanent("no such number"));
+
+        user.awaitDeliveries("SMS SENT");
+        user.assertReceivedAt(user.newNumber);
+    }
+
+    /// The call waits for the row of the fault until the correction is committed.
+    @Test
+    void aRefusalIsNotFinalWhenTheNumberWasCorrectedDuringTheCall() {
+        user.chooses(channels(user.number));
+        user.fault(user.number, "\"failNext\": 1, \"failure\": \"REFUSED\"");
+
+        inTransactionBeside(() -> {
+            var corrected = Choices.of(Map.of(Channel.SMS, new Contact(true, user.newNumber)));
+            processes.ofWorker(PreferenceStore.class).save(user.id, corrected);
+            return blocked(user::orders);
+        });
+        user.awaitDeliveries("SMS DEAD_LETTERED injected: refused, at the former address");
+        processes.relay();
 
         user.awaitDeliveries("SMS SENT");
         user.assertReceivedAt(user.newNumber);

@@ -2,6 +2,8 @@ package io.highwater.notification;
 
 import static io.highwater.notification.Customer.SOON;
 import static io.highwater.notification.Customer.channels;
+import static io.highwater.notification.Interleavings.blocked;
+import static io.highwater.notification.Interleavings.inTransactionBeside;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,12 +13,9 @@ import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.preferences.ChangedMeanwhileException;
 import io.highwater.notification.preferences.PreferenceStore;
 import io.highwater.notification.preferences.UserPreferences;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /// An erasure meets each step of a delivery. The system tests' `PersonalDataIT` searches the whole platform.
 @ExtendWith(OutputCaptureExtension.class)
@@ -74,6 +72,18 @@ class ErasureIT {
 
         user.orders();
         user.awaitDeliveries("SMS SENT");
+    }
+
+    @Test
+    void theCacheHasNoAddressWhenTheAnswerComes() {
+        user.chooses(channels(user.number));
+        assertThat(processes.cache().find(user.id).orElseThrow().choices().contacts())
+                .isNotEmpty();
+
+        erase();
+
+        assertThat(processes.cache().find(user.id).orElseThrow().choices().contacts())
+                .isEmpty();
     }
 
     @Test
@@ -231,26 +241,6 @@ class ErasureIT {
 
     private void erase() {
         assertThat(processes.delete(user.preferences).statusCode()).isEqualTo(204);
-    }
-
-    /// Commits, and then waits for what the transaction has started.
-    private void inTransactionBeside(Supplier<CompletableFuture<Void>> transaction) {
-        assertThat(processes
-                        .ofWorker(TransactionTemplate.class)
-                        .<CompletableFuture<Void>>execute(_ -> transaction.get()))
-                .succeedsWithin(Duration.ofSeconds(30));
-    }
-
-    /// Runs `work` beside the current transaction, and returns when something waits for a lock of that.
-    private CompletableFuture<Void> blocked(Runnable work) {
-        var jdbc = processes.jdbc();
-        int holder = jdbc.sql("SELECT pg_backend_pid()").query(Integer.class).single();
-        var waiting = jdbc.sql("SELECT count(*) FROM pg_locks WHERE NOT granted AND ? = ANY (pg_blocking_pids(pid))")
-                .param(holder)
-                .query(Integer.class);
-        var running = CompletableFuture.runAsync(work, Thread::startVirtualThread);
-        SOON.until(() -> waiting.single() > 0);
-        return running;
     }
 
     /// Those that have an address or a text of the user.

@@ -4,6 +4,7 @@ import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
 import io.highwater.contracts.notifications.DeliveryParked;
 import io.highwater.notification.channel.Channel;
+import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.delivery.Deliveries.ChannelStatus;
 import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.UserPreferences;
@@ -29,6 +30,17 @@ class Consequences {
         this.preferences = preferences;
         this.outbox = outbox;
         this.clock = clock;
+    }
+
+    /// A refusal is not final when the user has corrected the address since. Any other result stays as it is.
+    SendResult meaningOf(SendResult result, Notice notice) {
+        if (result instanceof SendResult.Permanent(String cause)) {
+            var wishes = preferences.latest(notice.userId());
+            if (!wishes.addressInPlaceOf(notice.address(), notice.channel()).equals(notice.address())) {
+                return new SendResult.Retryable(cause + ", at the former address");
+            }
+        }
+        return result;
     }
 
     /// Of an attempt, in the transaction that stores it.

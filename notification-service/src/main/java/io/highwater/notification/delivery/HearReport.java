@@ -2,7 +2,6 @@ package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.DeliveryReports;
 import io.highwater.notification.channel.SendResult;
-import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.outbox.AfterCommit;
 import java.time.Clock;
 import java.util.UUID;
@@ -20,19 +19,12 @@ class HearReport implements DeliveryReports {
 
     private final Deliveries deliveries;
     private final Consequences consequences;
-    private final UserPreferences preferences;
     private final RetryPolicy retries;
     private final Clock clock;
 
-    HearReport(
-            Deliveries deliveries,
-            Consequences consequences,
-            UserPreferences preferences,
-            RetryPolicy retries,
-            Clock clock) {
+    HearReport(Deliveries deliveries, Consequences consequences, RetryPolicy retries, Clock clock) {
         this.deliveries = deliveries;
         this.consequences = consequences;
-        this.preferences = preferences;
         this.retries = retries;
         this.clock = clock;
     }
@@ -42,24 +34,14 @@ class HearReport implements DeliveryReports {
     public void heard(UUID deliveryId, int attempt, SendResult result) {
         for (var delivery : deliveries.findForUpdate(new UUID[] {deliveryId})) {
             var before = delivery.status();
-            if (delivery.onReport(attempt, meaningOf(result, delivery.notice()), clock.instant(), retries)) {
+            var meaning = consequences.meaningOf(result, delivery.notice());
+            if (delivery.onReport(attempt, meaning, clock.instant(), retries)) {
                 if (delivery.status() != before) {
                     consequences.of(delivery);
                 }
                 tell(delivery, result);
             }
         }
-    }
-
-    /// A refusal is not final when the user has corrected the address since.
-    private SendResult meaningOf(SendResult result, Notice notice) {
-        if (result instanceof SendResult.Permanent(String cause)) {
-            var address = preferences.latest(notice.userId()).address(notice.channel());
-            if (address.isPresent() && !address.get().equals(notice.address())) {
-                return new SendResult.Retryable(cause + ", at the former address");
-            }
-        }
-        return result;
     }
 
     private static void tell(Delivery delivery, SendResult result) {

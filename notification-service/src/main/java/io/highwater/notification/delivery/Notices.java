@@ -54,11 +54,8 @@ class Notices {
 
     /// With the address and in the language that the user has now; an equal one when neither has changed.
     Notice updated(Notice notice, Preferences wishes) {
-        if (wishes.areDefaults()) {
-            return notice; // The dead letter worker need not have the worker's setting for default contacts.
-        }
         return notice.with(
-                wishes.address(notice.channel()).orElse(notice.address()),
+                wishes.addressInPlaceOf(notice.address(), notice.channel()),
                 textIn(wishes.choices().language(), notice));
     }
 

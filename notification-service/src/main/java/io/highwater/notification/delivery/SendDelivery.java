@@ -23,6 +23,7 @@ class SendDelivery {
     private final Providers providers;
     private final UserPreferences preferences;
     private final Notices notices;
+    private final Consequences consequences;
     private final RetryPolicy retries;
     private final DeliverySettings settings;
     private final Clock clock;
@@ -31,12 +32,14 @@ class SendDelivery {
             Providers providers,
             UserPreferences preferences,
             Notices notices,
+            Consequences consequences,
             RetryPolicy retries,
             DeliverySettings settings,
             Clock clock) {
         this.providers = providers;
         this.preferences = preferences;
         this.notices = notices;
+        this.consequences = consequences;
         this.retries = retries;
         this.settings = settings;
         this.clock = clock;
@@ -73,7 +76,8 @@ class SendDelivery {
         var call = providers.send(leased.notice().channel(), message(leased), leased.inDoubt());
         var now = clock.instant();
         return switch (call) {
-            case Call.Answered(SendResult result) -> delivery -> delivery.on(result, now, retries);
+            case Call.Answered(SendResult result) ->
+                delivery -> delivery.on(consequences.meaningOf(result, delivery.notice()), now, retries);
             case Call.Held(String cause) -> hold(leased, cause);
         };
     }

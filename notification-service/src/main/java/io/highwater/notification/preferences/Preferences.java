@@ -10,16 +10,17 @@ import java.util.Optional;
 public record Preferences(String userId, long version, Choices choices) {
     static final long DEFAULTS = 0;
 
-    /// Whether the user has never chosen any.
-    public boolean areDefaults() {
-        return version == DEFAULTS;
-    }
-
     /// The address on a channel; empty when the user has none or switched the channel off.
     public Optional<String> address(Channel channel) {
         return Optional.ofNullable(choices.contacts().get(channel))
                 .filter(Contact::enabled)
                 .map(Contact::address);
+    }
+
+    /// The address that the user has chosen on this channel, or else `former`. A default one replaces nothing: the
+    /// dead letter worker need not have the worker's setting for them.
+    public String addressInPlaceOf(String former, Channel channel) {
+        return version == DEFAULTS ? former : address(channel).orElse(former);
     }
 
     /// @param event the event's name without its version

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings under `highwater.notification.preference-cache`.
 ///
-/// @param timeToLive how long a copy lives, also one of a user who was erased while Redis was out of reach
+/// @param timeToLive how long a copy lives, hence how long an address can outlast an erasure that misses Redis
 /// @param slow       a Redis that takes longer than this for most calls is of no use
 /// @param openFor    how long Redis is left alone after it failed
 @ConfigurationProperties("highwater.notification.preference-cache")
