@@ -47,7 +47,7 @@ final class LogReader {
         var active = segments.active();
         var position = tail.position(number);
         var firstSize = tail.end(number, active.size()) - position;
-        return slice(active, position, firstSize, maxBytes, minOneBatch, end(active, true, upper));
+        return slice(active, position, firstSize, maxBytes, minOneBatch, end(active, true, upper), false);
     }
 
     private Records recordsByIndex(long offset, int maxBytes, boolean minOneBatch, long upper) {
@@ -58,7 +58,7 @@ final class LogReader {
         var segment = found.get().segment();
         var slot = found.get().slot();
         var isActive = slot == segments.count() - 1;
-        var isWhole = segments.endOf(slot, log.nextOffset()) <= upper;
+        var endOffset = segments.endOf(slot, log.nextOffset());
         var batch = found.get().batch();
         return slice(
                 segment,
@@ -66,7 +66,8 @@ final class LogReader {
                 batch.size(),
                 maxBytes,
                 minOneBatch,
-                isWhole ? segment.size() : end(segment, isActive, upper));
+                endOffset <= upper ? segment.size() : end(segment, isActive, upper),
+                endOffset < upper);
     }
 
     /// Position of the batch that holds `upper`: what may be read ends before it.
@@ -78,10 +79,15 @@ final class LogReader {
         return number >= 0 ? tail.position(number) : segment.endBefore(upper);
     }
 
+    /// @param goesOn whether the next segment may be read, too
     private static Records slice(
-            Segment segment, int position, int firstSize, int maxBytes, boolean minOneBatch, int end) {
+            Segment segment, int position, int firstSize, int maxBytes, boolean minOneBatch, int end, boolean goesOn) {
         var size = Math.min(end - position, minOneBatch ? Math.max(maxBytes, firstSize) : maxBytes);
-        return size < firstSize ? BufferRecords.EMPTY : segment.batches().slice(position, size);
+        if (size < firstSize) {
+            return BufferRecords.EMPTY;
+        }
+        var records = segment.batches().slice(position, size);
+        return goesOn || position + records.sizeInBytes() < end ? records.withMore() : records;
     }
 
     /// The transactions that a reader of committed data must leave out between two offsets, by first offset.

@@ -90,6 +90,25 @@ class TieredStorageIT {
         assertThat(topic.read(0)).isEqualTo(numbers(0, 720));
     }
 
+    /// Two fetches that wait take longer than a read is given.
+    @Test
+    void aFetchDoesNotWaitForItsLeastBytesWhileMoreIsThere() throws Exception {
+        topic.write(450);
+        readWithLeastBytes(100_000);
+        readWithLeastBytes(50_000_000);
+        topic.tier();
+        readWithLeastBytes(100_000);
+        readWithLeastBytes(50_000_000);
+    }
+
+    private void readWithLeastBytes(int bytesOfAPartition) {
+        Map<String, Object> sizes = Map.of(
+                "fetch.min.bytes", 20_000_000,
+                "fetch.max.wait.ms", 30_000,
+                "max.partition.fetch.bytes", bytesOfAPartition);
+        assertThat(topic.read(0, 350, sizes).subList(0, 350)).isEqualTo(numbers(0, 350));
+    }
+
     @Test
     void anAbortHidesRecordsThatLieSegmentsBeforeIt() throws Exception {
         abort250AndCommit10();

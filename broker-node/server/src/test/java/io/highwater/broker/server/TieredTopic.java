@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -103,9 +104,13 @@ final class TieredTopic implements AutoCloseable {
 
     /// The keys of the committed records from an offset to the end.
     List<Integer> read(long offset) throws Exception {
-        long end = offset(OffsetSpec.latest());
-        var settings = client(
-                Map.of("isolation.level", "read_committed", "auto.offset.reset", "none", "fetch.max.wait.ms", 50));
+        return read(offset, offset(OffsetSpec.latest()), Map.of("fetch.max.wait.ms", 50));
+    }
+
+    /// Likewise, until the consumer has come to `end` or beyond.
+    List<Integer> read(long offset, long end, Map<String, Object> fetchSettings) {
+        var settings = client(fetchSettings);
+        settings.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none"));
         var keys = new ArrayList<Integer>();
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(partition));
@@ -114,6 +119,7 @@ final class TieredTopic implements AutoCloseable {
                 consumer.poll(Duration.ofMillis(50)).forEach(record -> keys.add(Integer.valueOf(record.key())));
                 return consumer.position(partition) >= end;
             });
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
         return keys;
     }

@@ -14,12 +14,18 @@ public final class FileRecords implements Records {
     private final SegmentFile file;
     private final long position;
     private final int size;
+    private final boolean hasMore;
 
     FileRecords(SegmentFile file, long position, int size) {
+        this(file, position, size, false);
+        file.retain();
+    }
+
+    private FileRecords(SegmentFile file, long position, int size, boolean hasMore) {
         this.file = file;
         this.position = position;
         this.size = size;
-        file.retain();
+        this.hasMore = hasMore;
     }
 
     /// The first `size` bytes of a file that is no segment. It closes when the last share is given back.
@@ -33,6 +39,16 @@ public final class FileRecords implements Records {
     @Override
     public int sizeInBytes() {
         return size;
+    }
+
+    /// Whether the read that found these records has left others behind, because its limit or its file ended first.
+    public boolean hasMore() {
+        return hasMore;
+    }
+
+    /// These records with [#hasMore]. The result takes over their share.
+    public FileRecords withMore() {
+        return new FileRecords(file, position, size, true);
     }
 
     /// First byte in the file.

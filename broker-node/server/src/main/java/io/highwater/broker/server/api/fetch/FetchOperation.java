@@ -237,6 +237,7 @@ final class FetchOperation implements FetchWaiter {
         long bytes = 0;
         for (ReadOutcome outcome : outcomes) {
             if (outcome.error() != ErrorCode.NONE
+                    || outcome.hasMore()
                     || outcome.divergence().isPresent()
                     || outcome.preferredReplica().isPresent()) {
                 return true;

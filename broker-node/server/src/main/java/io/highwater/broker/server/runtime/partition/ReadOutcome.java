@@ -79,6 +79,11 @@ public record ReadOutcome(
         return records.map(FileRecords::sizeInBytes).orElse(0);
     }
 
+    /// Whether the reader can go on at once behind these records, so that waiting for more bytes would be in vain.
+    public boolean hasMore() {
+        return records.isPresent() && records.get().hasMore();
+    }
+
     /// The same without the records, which go back to their file.
     public ReadOutcome withoutRecords() {
         release();

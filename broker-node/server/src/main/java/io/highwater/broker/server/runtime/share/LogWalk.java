@@ -84,7 +84,7 @@ final class LogWalk {
             if (read.error() != ErrorCode.NONE) {
                 return Acquisition.failed(read.error());
             }
-            if (read.sizeInBytes() < Math.max(1, wish.minBytes())) {
+            if (read.sizeInBytes() < Math.max(1, wish.minBytes()) && !read.hasMore()) {
                 return Acquisition.NOTHING;
             }
             FileRecords slice = read.records().orElseThrow();

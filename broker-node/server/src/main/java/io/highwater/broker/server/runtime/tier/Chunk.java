@@ -53,12 +53,14 @@ record Chunk(
             return new Read.Hole(entry.endOffset());
         }
         int from = first.get().position();
-        int size = Math.min(
-                find(upper).map(BatchPosition::position).orElse(entry.size()) - from,
-                Math.max(maxBytes, first.get().size()));
-        return size <= 0
-                ? new Read.Pending()
-                : new Read.Found(records.between(from, from + size), overlapping(aborted, offset, upper));
+        int end = find(upper).map(BatchPosition::position).orElse(entry.size());
+        int size = Math.min(end - from, Math.max(maxBytes, first.get().size()));
+        if (size <= 0) {
+            return new Read.Pending();
+        }
+        FileRecords found = records.between(from, from + size);
+        boolean hasMore = from + size < end || entry.endOffset() < upper;
+        return new Read.Found(hasMore ? found.withMore() : found, overlapping(aborted, offset, upper));
     }
 
     /// The batch that holds `offset`, or the next one.
