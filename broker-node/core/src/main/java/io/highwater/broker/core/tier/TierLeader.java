@@ -31,6 +31,9 @@ public final class TierLeader implements TierRole {
     /// Null while it is unknown, as after a write without an answer.
     private @Nullable Manifest manifest;
 
+    /// Null unless a write with new segments has yet to succeed.
+    private @Nullable Attempt attempt;
+
     private Comparison comparison = new Comparison();
     private boolean isClaimed;
     private boolean wasClaimed;
@@ -38,12 +41,19 @@ public final class TierLeader implements TierRole {
     private boolean sweepAwaitsUpload;
     private boolean awaitsUpload;
 
+    /// Only the successor of `replaced` can publish the uploads. So a failed write is repeated as long as the store has
+    /// that manifest: claiming it anew would cost them all.
+    private record Attempt(Manifest replaced, TierStep.Republish repetition) {}
+
     public TierLeader(int leaderEpoch) {
         this.leaderEpoch = leaderEpoch;
     }
 
     @Override
     public void loaded(Manifest found) {
+        if (attempt != null && !attempt.replaced.equals(found)) {
+            attempt = null;
+        }
         manifest = found;
         isClaimed = false;
         comparison = new Comparison();
@@ -62,6 +72,7 @@ public final class TierLeader implements TierRole {
 
     public void published(Manifest written) {
         manifest = written;
+        attempt = null;
         isClaimed = true;
         wasClaimed = true;
     }
@@ -69,6 +80,10 @@ public final class TierLeader implements TierRole {
     public void uploaded(RemoteSegment segment) {
         unpublished.add(segment);
         awaitsUpload = false;
+    }
+
+    public void uploadsLost() {
+        attempt = null;
     }
 
     public void swept(SweepResult result) {
@@ -82,6 +97,10 @@ public final class TierLeader implements TierRole {
         Manifest known = manifest;
         if (known == null) {
             return new TierStep.Load();
+        }
+        if (attempt != null) {
+            manifest = null;
+            return attempt.repetition;
         }
         if (known.leaderEpoch() > leaderEpoch) {
             return wasClaimed
@@ -246,12 +265,14 @@ public final class TierLeader implements TierRole {
             long nowMs) {
         // The manifest may be an old copy. If a revision came again, uploads would overwrite objects.
         long revision = Math.max(before.revision() + 1, nowMs);
+        long start = log.startOffset();
+        var next = new Manifest(revision, leaderEpoch, start, discardedEnd, from(start, segments), abandoned);
+        List<RemoteSegment> uploads = segments.isEmpty() ? List.of() : from(start, unpublished);
+        attempt = uploads.isEmpty() ? null : new Attempt(before, new TierStep.Republish(next, uploads));
         manifest = null;
         unpublished.clear();
         strays.clear();
-        long start = log.startOffset();
-        return new TierStep.Publish(
-                new Manifest(revision, leaderEpoch, start, discardedEnd, from(start, segments), abandoned));
+        return new TierStep.Publish(next);
     }
 
     private TierStep sweepOrRest(Manifest known) {

@@ -1,5 +1,7 @@
 package io.highwater.broker.core.tier;
 
+import java.util.List;
+
 /// What a replica does next for its remote tier. It takes one step at a time.
 public sealed interface TierStep {
     /// Read the manifest, and tell [TierRole#loaded].
@@ -13,6 +15,10 @@ public sealed interface TierStep {
 
     /// Replace the manifest that was last loaded or published, and tell [TierLeader#published].
     record Publish(Manifest manifest) implements TierStep {}
+
+    /// As [Publish], after that has failed. If an upload has left the store meanwhile, tell [TierLeader#uploadsLost]
+    /// instead: the store may have come back from a backup.
+    record Republish(Manifest manifest, List<RemoteSegment> uploads) implements TierStep {}
 
     /// Upload from `offset` to the end of its segment, and tell [TierLeader#uploaded].
     record Upload(long offset, long revision) implements TierStep {}

@@ -131,6 +131,43 @@ class TierRolesTest {
     }
 
     @Test
+    void aFailedWriteIsRepeatedWithItsUploads() {
+        Manifest claimed = claim(0, 20);
+        Manifest failed = failToPublishAnUpload();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            leader.loaded(claimed);
+            assertThat(next()).isEqualTo(new TierStep.Republish(failed, segments(20, 30)));
+            assertThat(next()).isEqualTo(new TierStep.Load());
+        }
+    }
+
+    @Test
+    void aFailedWriteThatTookEffectIsNotRepeated() {
+        claim(0, 20);
+        leader.loaded(failToPublishAnUpload());
+        assertThat(publish().segments()).isEqualTo(segments(0, 30));
+    }
+
+    @Test
+    void uploadsThatTheStoreHasLostAreMadeAgain() {
+        Manifest claimed = claim(0, 20);
+        failToPublishAnUpload();
+        leader.uploadsLost();
+
+        leader.loaded(claimed);
+        Manifest again = publish();
+        assertThat(next()).isEqualTo(new TierStep.Upload(20, again.revision()));
+    }
+
+    private Manifest failToPublishAnUpload() {
+        leader.uploaded(segments(20, 30).getFirst());
+        Manifest failed = ((TierStep.Publish) next()).manifest();
+        assertThat(next()).isEqualTo(new TierStep.Load());
+        return failed;
+    }
+
+    @Test
     void aDeposedLeaderWritesNothing() {
         claim(0, 10);
         leader.loaded(manifest(EPOCH + 1, 0, 10));

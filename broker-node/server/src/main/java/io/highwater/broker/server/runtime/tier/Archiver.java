@@ -160,6 +160,7 @@ final class Archiver {
                 await(compare(compare).thenAccept(isSame -> role.compared(compare, isSame)));
             case TierStep.RaiseEpoch(int usedEpoch) -> raiseEpoch(now, usedEpoch);
             case TierStep.Publish(Manifest manifest) -> await(publish(now, manifest));
+            case TierStep.Republish again -> await(republish(now, again));
             case TierStep.Upload(long offset, long revision) ->
                 await(upload(offset, revision).thenAccept(now.leader::uploaded));
             case TierStep.Sweep(Manifest manifest) -> await(sweep(now, manifest));
@@ -285,6 +286,17 @@ final class Archiver {
                             && manifest.endOffset() > before.manifest().endOffset()) {
                         recovered();
                     }
+                });
+    }
+
+    private CompletionStage<Void> republish(Term now, TierStep.Republish step) {
+        return call(shared.catalogue(), 0, () -> step.uploads().stream().allMatch(remote::exists))
+                .thenCompose(areThere -> {
+                    if (areThere && now.equals(term)) {
+                        return publish(now, step.manifest());
+                    }
+                    now.leader.uploadsLost();
+                    return CompletableFuture.completedFuture(null);
                 });
     }
 
