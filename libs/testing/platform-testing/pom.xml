@@ -16,6 +16,13 @@
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>broker-server</artifactId>
+      <!-- This broker has no tiers, and a service may have its own version of the SDK. -->
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -62,6 +62,9 @@ interface TieredStorageSettings {
     Setting<String> S3_SECRET_ACCESS_KEY = TIERS.<String>define(
                     "highwater.remote.s3.secret.access.key", Type.PASSWORD, null)
             .is("Its secret; else AWS_SECRET_ACCESS_KEY.");
+    Setting<Boolean> S3_CREDENTIALS_CHAIN = TIERS.bool("highwater.remote.s3.credentials.chain.enable", false)
+            .is("Whether credentials come from the AWS SDK's default chain, which knows roles, web identities and"
+                    + " profiles.");
     Setting<Long> REMOTE_CACHE_BYTES = TIERS.longInteger("highwater.remote.cache.bytes", 256L * 1024 * 1024)
             .atLeast(1)
             .is("Disk space for downloaded records.");

@@ -29,6 +29,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /// Takes a download in pieces, on any thread. After a broken connection it gets earlier positions again.
     interface Sink {
+        /// @param piece    may be overwritten afterwards
         /// @param position counted from the beginning of the range
         void write(byte[] piece, long position);
     }

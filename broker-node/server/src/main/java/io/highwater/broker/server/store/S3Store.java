@@ -1,220 +1,243 @@
 package io.highwater.broker.server.store;
 
-import io.highwater.broker.server.store.S3Exchange.Answer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpTimeoutException;
+import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.core.sync.ResponseTransformer;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// Amazon S3, or a store with its API and conditional writes. A segment is smaller than the 5 GB of a single PUT, so
-/// there are no multipart uploads. The signed `Content-MD5` protects each body: it is the checksum that all stores
-/// verify.
+/// Amazon S3, or a store with its API and conditional writes, through the AWS SDK. A segment is smaller than the 5 GB
+/// of a single PUT, so there are no multipart uploads.
 public final class S3Store implements ObjectStore {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final int ATTEMPTS = 3;
-    private static final long FIRST_PAUSE_MS = 100;
-    private static final Content NO_CONTENT = Content.of(new byte[0]);
-    private static final Sink NO_SINK = (_, _) -> {};
+    private static final Duration IDLE_LIMIT = Duration.ofSeconds(20);
+
+    /// Several times the largest manifest. Anything larger is not ours, and must not fill the heap.
+    private static final int MAX_SMALL_OBJECT_BYTES = 24 * 1024 * 1024;
+
+    /// Any other 404 is a missing bucket, or comes from a server that is not the store.
+    private static final Predicate<S3Exception> MISSING =
+            refusal -> S3Errors.code(refusal).equals("NoSuchKey");
 
     private final S3Bucket bucket;
-    private final S3Signer signer;
-    private final Duration patience;
-
-    /// Not the client's own, which it may interrupt: that would close the file of the segment being read.
-    private final ExecutorService threads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().name("s3-", 1).daemon().factory());
-
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .executor(threads)
-            .build();
+    private final S3Client client;
+    private final S3Errors errors;
+    private final Duration idleLimit;
+    private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    public S3Store(S3Bucket bucket, S3Signer signer) {
-        this(bucket, signer, PATIENCE);
+    /// Sends nothing yet. It closes the credentials with itself.
+    ///
+    /// @throws StoreException when the SDK cannot use its own variables or files
+    public S3Store(S3Bucket bucket, S3Credentials credentials) {
+        this(bucket, credentials, IDLE_LIMIT);
     }
 
-    S3Store(S3Bucket bucket, S3Signer signer, Duration patience) {
+    S3Store(S3Bucket bucket, S3Credentials credentials, Duration idleLimit) {
         this.bucket = bucket;
-        this.signer = signer;
-        this.patience = patience;
+        this.errors = new S3Errors(bucket, credentials);
+        this.idleLimit = idleLimit;
+        try {
+            this.client = S3Clients.create(bucket, credentials);
+        } catch (RuntimeException e) {
+            throw StoreException.quoting(
+                    "the AWS SDK cannot start",
+                    String.valueOf(e.getMessage()),
+                    "correct the AWS_ variables or the files in ~/.aws");
+        }
     }
 
     @Override
     public Optional<Stored> get(String key) {
-        Answer answer = send("GET", bucket.object(key), Map.of(), NO_CONTENT, NO_SINK);
-        return isMissing(answer) ? Optional.empty() : Optional.of(new Stored(answer.body(), version(answer)));
+        return call(
+                MISSING,
+                transfer -> client.getObject(request(key).build(), (head, body) -> {
+                    var content = new ByteArrayOutputStream();
+                    copy(head, body, MAX_SMALL_OBJECT_BYTES, transfer.guard((piece, _) -> content.writeBytes(piece)));
+                    return new Stored(content.toByteArray(), version(head.eTag()));
+                }));
     }
 
     @Override
     public boolean read(String key, long position, int length, Sink sink) {
-        var range = Map.of("range", "bytes=" + position + "-" + (position + length - 1));
-        Answer answer = send("GET", bucket.object(key), range, NO_CONTENT, sink);
-        if (answer.status() == 200 && position == 0 && answer.downloaded() == length) {
-            // HTTP allows this answer to a range that is the whole object.
-            sink.write(answer.body(), 0);
-        } else if (isMissing(answer) || answer.status() == 416) {
-            return false;
-        } else if (answer.status() != S3Exchange.PARTIAL_CONTENT) {
-            throw refusal(answer);
+        GetObjectRequest range = request(key)
+                .range("bytes=" + position + "-" + (position + length - 1))
+                .build();
+        return call(
+                        MISSING.or(refusal -> refusal.statusCode() == 416),
+                        transfer -> client.getObject(range, into(transfer.guard(sink), position, length)))
+                .orElse(false);
+    }
+
+    private ResponseTransformer<GetObjectResponse, Boolean> into(Sink sink, long position, int length) {
+        return (head, body) -> {
+            // HTTP allows a plain answer to a range that is the whole object.
+            boolean isRange = head.sdkHttpResponse().statusCode() == 206;
+            boolean isWhole = (isRange || position == 0) && copy(head, body, length, sink) == length;
+            if (!isRange && !isWhole) {
+                throw unexpected("without the range that was asked for");
+            }
+            return isWhole;
+        };
+    }
+
+    private GetObjectRequest.Builder request(String key) {
+        return GetObjectRequest.builder().bucket(bucket.name()).key(bucket.prefix() + key);
+    }
+
+    /// A body that breaks off is asked for again: it must not pass for a damaged object.
+    private long copy(GetObjectResponse head, InputStream body, int maxBytes, Sink sink) {
+        var piece = new byte[Math.min(maxBytes, Transfer.PIECE_BYTES)];
+        long position = 0;
+        try {
+            for (int count; (count = body.readNBytes(piece, 0, piece.length)) > 0; position += count) {
+                if (position + count > maxBytes) {
+                    throw unexpected("with more than %s bytes".formatted(maxBytes));
+                }
+                sink.write(count == piece.length ? piece : Arrays.copyOf(piece, count), position);
+            }
+        } catch (IOException e) {
+            throw RetryableException.create("the answer broke off", e);
         }
-        return answer.downloaded() == length;
+        if (head.contentLength() != null && position < head.contentLength()) {
+            throw RetryableException.create("the answer broke off");
+        }
+        return position;
     }
 
     @Override
     public void put(String key, Content content) {
-        accepted(send("PUT", bucket.object(key), Map.of(), content, NO_SINK));
+        var _ = put(key, content, PutObjectRequest.builder(), _ -> false);
     }
 
     @Override
     public Optional<String> replace(String key, String version, byte[] content) {
-        var condition = version.equals(ABSENT) ? Map.of("if-none-match", "*") : Map.of("if-match", version);
-        Answer answer = send("PUT", bucket.object(key), condition, Content.of(content), NO_SINK);
-        return answer.status() == 412 || isMissing(answer) ? Optional.empty() : Optional.of(version(answer));
+        var condition = version.equals(ABSENT)
+                ? PutObjectRequest.builder().ifNoneMatch("*")
+                : PutObjectRequest.builder().ifMatch(version);
+        return put(key, Content.of(content), condition, MISSING.or(refusal -> refusal.statusCode() == 412))
+                .map(written -> version(written.eTag()));
+    }
+
+    private Optional<PutObjectResponse> put(
+            String key, Content content, PutObjectRequest.Builder condition, Predicate<S3Exception> isExpected) {
+        PutObjectRequest request = condition
+                .bucket(bucket.name())
+                .key(bucket.prefix() + key)
+                .contentMD5(Digests.md5Base64(content))
+                .build();
+        return call(
+                isExpected,
+                transfer -> client.putObject(
+                        request,
+                        RequestBody.fromContentProvider(
+                                () -> transfer.guard(content.bytes().get()),
+                                content.size(),
+                                "application/octet-stream")));
     }
 
     @Override
     public List<String> list(String folder, int limit, Predicate<String> wanted) {
-        return list(folder, false, limit, wanted);
+        return list(folder, null, limit, wanted);
     }
 
     @Override
     public List<String> folders(String folder) {
-        return list(folder, true, Integer.MAX_VALUE, key -> key.endsWith("/") && !key.equals(folder));
+        return list(folder, "/", Integer.MAX_VALUE, key -> key.endsWith("/") && !key.equals(folder));
     }
 
-    private List<String> list(String folder, boolean isShallow, int limit, Predicate<String> wanted) {
+    /// A page may be empty and still have a successor.
+    private List<String> list(String folder, @Nullable String delimiter, int limit, Predicate<String> wanted) {
+        var request = ListObjectsV2Request.builder()
+                .bucket(bucket.name())
+                .prefix(bucket.prefix() + folder)
+                .delimiter(delimiter);
         var keys = new ArrayList<String>();
-        String token = "";
+        String token;
         do {
-            var page = S3Listing.parse(
-                    accepted(send("GET", bucket.listing(folder, isShallow, token), Map.of(), NO_CONTENT, NO_SINK))
-                            .body());
-            page.keys().stream()
+            ListObjectsV2Response page =
+                    call(_ -> false, _ -> client.listObjectsV2(request.build())).orElseThrow();
+            Stream.concat(
+                            page.contents().stream().map(S3Object::key),
+                            page.commonPrefixes().stream().map(CommonPrefix::prefix))
                     .map(key -> key.substring(bucket.prefix().length()))
                     .filter(wanted)
                     .limit((long) limit - keys.size())
                     .forEach(keys::add);
-            token = page.nextToken();
-        } while (!token.isEmpty() && keys.size() < limit);
+            token = page.nextContinuationToken();
+            request.continuationToken(token);
+        } while (token != null && !token.isEmpty() && keys.size() < limit);
         return keys;
     }
 
     @Override
     public void delete(String key) {
-        Answer answer = send("DELETE", bucket.object(key), Map.of(), NO_CONTENT, NO_SINK);
-        if (!isMissing(answer)) {
-            accepted(answer);
-        }
+        var _ = call(
+                MISSING,
+                _ -> client.deleteObject(
+                        request -> request.bucket(bucket.name()).key(bucket.prefix() + key)));
     }
 
-    // --- requests
-
-    private Answer send(String method, URI uri, Map<String, String> extra, Content content, Sink sink) {
-        var headers = new HashMap<>(extra);
-        headers.put(S3Signer.CONTENT_HASH, "UNSIGNED-PAYLOAD");
-        if (content.size() > 0) {
-            headers.put("content-md5", Digests.md5Base64(content));
-        }
+    /// Empty after a refusal that `isExpected`.
+    private <T> Optional<T> call(Predicate<S3Exception> isExpected, Function<Transfer, T> work) {
+        var transfer = new Transfer();
+        transfers.add(transfer);
         try {
-            return withRetries(() -> {
-                var exchange = new S3Exchange(sink);
-                var request = HttpRequest.newBuilder(uri).method(method, exchange.publisher(content));
-                signer.sign(method, uri, headers, Instant.now()).forEach(request::header);
-                return exchange.run(client, request.build(), patience, () -> closed);
-            });
-        } catch (IOException e) {
-            String reason = Objects.toString(e.getMessage(), "no connection").replaceAll("\\s+", " ");
-            throw new StoreException(
-                    "%s does not answer (%.200s); check the store and highwater.remote.s3.endpoint"
-                            .formatted(bucket, reason),
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoreException("the node stops", e);
-        }
-    }
-
-    private interface Attempt {
-        Answer run() throws IOException, InterruptedException;
-    }
-
-    private Answer withRetries(Attempt attempt) throws IOException, InterruptedException {
-        for (int number = 1; number < ATTEMPTS; number++) {
-            try {
-                Answer answer = attempt.run();
-                if (!isTemporary(answer)) {
-                    return answer;
-                }
-            } catch (IOException e) {
-                if (closed || e instanceof HttpTimeoutException) {
-                    throw e;
-                }
+            if (closed) {
+                transfer.cancel();
             }
-            Thread.sleep(ThreadLocalRandom.current().nextLong(FIRST_PAUSE_MS << number));
+            return Optional.of(transfer.run(() -> work.apply(transfer), idleLimit));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof S3Exception refusal && isExpected.test(refusal)) {
+                return Optional.empty();
+            }
+            throw errors.explain(e);
+        } catch (TimeoutException _) {
+            throw errors.noAnswer("silent for %s s".formatted(idleLimit.toSeconds()));
+        } finally {
+            transfers.remove(transfer);
         }
-        return attempt.run();
     }
 
-    // --- answers
-
-    private static boolean isTemporary(Answer answer) {
-        return answer.status() >= 500
-                || answer.status() == 409
-                || answer.status() == 429
-                || answer.code().equals("RequestTimeout");
-    }
-
-    /// Any other 404 is a missing bucket, or comes from a server that is not the store.
-    private static boolean isMissing(Answer answer) {
-        return answer.code().equals("NoSuchKey");
-    }
-
-    private String version(Answer answer) {
-        return accepted(answer).headers().firstValue("etag").orElseThrow(() -> refusal(answer));
-    }
-
-    private Answer accepted(Answer answer) {
-        if (answer.status() >= 300) {
-            throw refusal(answer);
+    private String version(@Nullable String eTag) {
+        if (eTag == null) {
+            throw unexpected("without an ETag");
         }
-        return answer;
+        return eTag;
     }
 
-    private StoreException refusal(Answer answer) {
-        String advice = switch (answer.code()) {
-            case "InvalidAccessKeyId" -> "correct highwater.remote.s3.access.key.id or AWS_ACCESS_KEY_ID";
-            case "SignatureDoesNotMatch" -> "correct highwater.remote.s3.secret.access.key or AWS_SECRET_ACCESS_KEY";
-            case "ExpiredToken", "InvalidToken", "InvalidTokenId" -> "restart the node with a valid session token";
-            case "AccessDenied" -> "allow the key s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket";
-            case "NoSuchBucket" -> "create the bucket, or correct highwater.remote.s3.bucket";
-            case "PermanentRedirect", "AuthorizationHeaderMalformed" -> "correct highwater.remote.s3.region";
-            case "RequestTimeTooSkewed" -> "correct this machine's clock";
-            case "InvalidObjectState" -> "move the objects to a storage class that can be read at once";
-            default -> isTemporary(answer) ? "check the store" : "check highwater.remote.s3.endpoint";
-        };
-        return new StoreException(
-                "%s answers %s; %s".formatted(bucket, (answer.status() + " " + answer.code()).strip(), advice));
+    private StoreException unexpected(String how) {
+        return new StoreException("%s answers %s; %s".formatted(bucket, how, S3Errors.CHECK_ENDPOINT));
     }
 
     @Override
     public void close() {
         closed = true;
-        client.shutdown();
-        threads.shutdown();
+        transfers.forEach(Transfer::cancel);
+        client.close();
     }
 
     @Override

@@ -5,12 +5,33 @@ import org.jspecify.annotations.Nullable;
 /// The object store did not do what was asked. The message is one line that says what to do, without credentials.
 public class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final int MAX_QUOTED = 600;
+
+    private final String kind;
 
     public StoreException(String message) {
-        super(message);
+        this(message, null);
     }
 
     StoreException(String message, @Nullable Throwable cause) {
+        this(message, message, cause);
+    }
+
+    private StoreException(String message, String kind, @Nullable Throwable cause) {
         super(message, cause);
+        this.kind = kind;
+    }
+
+    /// @param reason in the words of another program; may be empty, long, or have several lines
+    static StoreException quoting(String failure, String reason, String advice) {
+        String line = reason.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+        String quoted = line.isEmpty() ? "" : " (" + line.substring(0, Math.min(line.length(), MAX_QUOTED)) + ")";
+        return new StoreException(
+                failure + quoted + "; " + advice, failure + quoted.replaceAll("\\S*\\d\\d\\S*", "") + advice, null);
+    }
+
+    /// Equal for failures that differ only in the keys, times or request ids that the store has quoted.
+    public String kind() {
+        return kind;
     }
 }

@@ -5,8 +5,9 @@ import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.store.DirectoryStore;
 import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.store.S3Bucket;
-import io.highwater.broker.server.store.S3Signer;
+import io.highwater.broker.server.store.S3Credentials;
 import io.highwater.broker.server.store.S3Store;
+import io.highwater.broker.server.store.StoreException;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.net.URI;
@@ -33,11 +34,7 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 !isS3 || directory.isEmpty(),
                 "set either highwater.remote.directory or highwater.remote.s3.*, not both");
         if (isS3) {
-            String region = value(Settings.S3_REGION, "AWS_REGION")
-                    .or(() -> variable("AWS_DEFAULT_REGION"))
-                    .orElse("us-east-1");
-            require(region.matches("[a-zA-Z0-9-]+"), "highwater.remote.s3.region must be a name such as eu-west-1");
-            return Optional.of(new S3Store(bucket(region), signer(region)));
+            return Optional.of(s3());
         }
 
         require(
@@ -48,7 +45,23 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 directory.isEmpty() ? config.logDirs().getFirst().resolve("remote") : Path.of(directory)));
     }
 
-    private S3Bucket bucket(String region) {
+    private ObjectStore s3() {
+        try {
+            return new S3Store(bucket(), usesChain() ? chain() : keys());
+        } catch (StoreException e) {
+            throw new InvalidConfigurationException(List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private boolean usesChain() {
+        return config.get(Settings.S3_CREDENTIALS_CHAIN);
+    }
+
+    private S3Bucket bucket() {
+        String region = value(Settings.S3_REGION, "AWS_REGION")
+                .or(() -> variable("AWS_DEFAULT_REGION"))
+                .orElse("us-east-1");
+        require(region.matches("[a-zA-Z0-9-]+"), "highwater.remote.s3.region must be a name such as eu-west-1");
         String name = config.get(Settings.S3_BUCKET);
         require(
                 name.matches("[a-z0-9][a-z0-9.-]*[a-z0-9]"),
@@ -63,7 +76,14 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
         require(
                 isPathStyle || !endpoint.getHost().matches("[\\d.]+|\\[.*"),
                 "highwater.remote.s3.addressing=host needs an endpoint with a host name");
-        return new S3Bucket(endpoint, name, config.get(Settings.S3_PREFIX), isPathStyle);
+        // With fixed keys, an AWS_ENDPOINT_URL that is meant for another program must not move the history.
+        boolean isLeftToSdk = own.isEmpty() && usesChain();
+        return new S3Bucket(
+                isLeftToSdk ? Optional.empty() : Optional.of(endpoint),
+                region,
+                name,
+                config.get(Settings.S3_PREFIX),
+                isPathStyle);
     }
 
     /// The value is not repeated: people put keys into URLs.
@@ -81,14 +101,24 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
         }
     }
 
-    private S3Signer signer(String region) {
+    private S3Credentials chain() {
+        require(
+                config.get(Settings.S3_ACCESS_KEY_ID).isEmpty()
+                        && config.get(Settings.S3_SECRET_ACCESS_KEY).isEmpty(),
+                "set either highwater.remote.s3.credentials.chain.enable or highwater.remote.s3.access.key.id and"
+                        + " its secret, not both");
+        return S3Credentials.defaultChain();
+    }
+
+    private S3Credentials keys() {
         String id = value(Settings.S3_ACCESS_KEY_ID, "AWS_ACCESS_KEY_ID").orElse("");
         String secret =
                 value(Settings.S3_SECRET_ACCESS_KEY, "AWS_SECRET_ACCESS_KEY").orElse("");
         require(
                 !id.isEmpty() && !secret.isEmpty(),
                 "S3 needs highwater.remote.s3.access.key.id and highwater.remote.s3.secret.access.key, or"
-                        + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+                        + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or for a role"
+                        + " highwater.remote.s3.credentials.chain.enable=true");
         // A token belongs to the key that the environment has.
         String token = variable("AWS_ACCESS_KEY_ID")
                 .filter(id::equals)
@@ -97,7 +127,7 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
         require(
                 (id + token).matches("\\p{Graph}+"),
                 "the access key and the session token for S3 must be ASCII without spaces");
-        return new S3Signer(region, id, secret, token);
+        return S3Credentials.fixed(id, secret, token);
     }
 
     private Optional<String> value(Setting<String> setting, String variable) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -65,7 +66,9 @@ public final class Minio implements AutoCloseable {
     }
 
     public ObjectStore store(String prefix) {
-        return new S3Store(new S3Bucket(endpoint(), BUCKET, prefix, true), new S3Signer("us-east-1", KEY, SECRET, ""));
+        return new S3Store(
+                new S3Bucket(Optional.of(endpoint()), "us-east-1", BUCKET, prefix, true),
+                S3Credentials.fixed(KEY, SECRET, ""));
     }
 
     /// Kills it; [#start] brings it back.

@@ -51,6 +51,23 @@ class StoreSettingsTest {
     }
 
     @Test
+    void theChainNeedsNoKeysAndLeavesTheEndpointToTheSdk() {
+        try (var store = open("s3.credentials.chain.enable", "true", Map.of())) {
+            assertThat(store).hasToString("s3://logs/");
+        }
+    }
+
+    @Test
+    void theChainExcludesKeysInTheSettings() {
+        var config = BrokerConfig.of(Map.of(
+                "remote.log.storage.system.enable", "true",
+                "highwater.remote.s3.bucket", "logs",
+                "highwater.remote.s3.credentials.chain.enable", "true",
+                "highwater.remote.s3.access.key.id", "id"));
+        assertThatThrownBy(new StoreSettings(config, Map.of())::open).hasMessageContaining("not both");
+    }
+
+    @Test
     void missingKeysAreNamed() {
         assertThatThrownBy(() -> open("s3.prefix", "", Map.of())).hasMessageContaining("AWS_SECRET_ACCESS_KEY");
     }

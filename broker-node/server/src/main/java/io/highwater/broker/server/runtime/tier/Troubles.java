@@ -52,7 +52,8 @@ final class Troubles {
         Throwable cause = cause(error);
         long nowMs = clock.monotonicMs();
         loggedMs.values().removeIf(atMs -> nowMs - atMs > REMINDER_MS);
-        if (!closed && loggedMs.putIfAbsent(String.valueOf(cause.getMessage()), nowMs) == null) {
+        String kind = cause instanceof StoreException ofStore ? ofStore.kind() : String.valueOf(cause.getMessage());
+        if (!closed && loggedMs.putIfAbsent(kind, nowMs) == null) {
             boolean isExpected = cause instanceof StoreException
                     || cause instanceof DirectoryFaultException
                     || cause instanceof CorruptBatchException;

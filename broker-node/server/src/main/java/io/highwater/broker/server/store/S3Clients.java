@@ -1,0 +1,77 @@
+package io.highwater.broker.server.store;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/// Sets the SDK's client up so that it also works with other stores than Amazon's. ADR 65 lists the defaults that
+/// are changed.
+final class S3Clients {
+    private static final int ATTEMPTS = 3;
+
+    /// Half of it is random. So it is at least the second that Cloudflare R2 demands between two writes to a key.
+    private static final Duration THROTTLED_PAUSE = Duration.ofSeconds(2);
+
+    private S3Clients() {}
+
+    static S3Client create(S3Bucket bucket, S3Credentials credentials) {
+        var overrides = ClientOverrideConfiguration.builder().retryStrategy(retries());
+        S3ClientBuilder builder = S3Client.builder()
+                .region(Region.of(bucket.region()))
+                .forcePathStyle(bucket.isPathStyle())
+                .credentialsProvider(credentials)
+                .httpClient(UrlConnectionHttpClient.create(S3Clients::open))
+                // R2 and MinIO refuse some of the checksums and encodings. Each body has a Content-MD5 instead.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                // After "Expect: 100-continue", HttpURLConnection drops the reason of a refusal.
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
+        bucket.endpoint().ifPresent(builder::endpointOverride);
+        if (bucket.endpoint().isPresent()) {
+            // The SDK refuses them together with an endpoint.
+            builder.dualstackEnabled(false).fipsEnabled(false);
+        }
+        if (credentials.isFixed()) {
+            // What the machine has set up for other programs must not reach this one.
+            builder.defaultsMode(DefaultsMode.STANDARD);
+            overrides.defaultProfileFile(ProfileFile.aggregator().build());
+        }
+        return builder.overrideConfiguration(overrides.build()).build();
+    }
+
+    /// The client adds its usual conditions. Its circuit breaker would end all retries for a while after an outage,
+    /// just when the waiting uploads meet the store's limits.
+    private static RetryStrategy retries() {
+        return DefaultRetryStrategy.standardStrategyBuilder()
+                .maxAttempts(ATTEMPTS)
+                .retryOnException(error -> error instanceof S3Exception refusal && refusal.statusCode() == 409)
+                .throttlingBackoffStrategy(
+                        BackoffStrategy.exponentialDelayHalfJitter(THROTTLED_PAUSE, THROTTLED_PAUSE.multipliedBy(2)))
+                .circuitBreakerEnabled(false)
+                .build();
+    }
+
+    /// With the JVM's proxies and trust store, and without time limits: those are the [Transfer]'s.
+    private static HttpURLConnection open(URI uri) {
+        try {
+            return (HttpURLConnection) uri.toURL().openConnection();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.highwater.broker.server.store;
+
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// One call of the SDK, which may take as long as its bytes move. The SDK's time limits are for a whole call, so they
+/// are too short for a segment on a slow line, or too long for a store that hangs. And a socket has none for writing.
+///
+/// The call runs on a virtual thread, whose socket an interrupt closes. An interrupt would also close a file that is
+/// being read or written, so the call touches files only through [#guard], under the lock that [#cancel] takes.
+///
+/// Thread-safety: any thread.
+final class Transfer {
+    static final int PIECE_BYTES = 64 * 1024;
+
+    private volatile long movedNs = System.nanoTime();
+    private @Nullable Future<?> running;
+
+    /// What has ended the call from outside the SDK.
+    private @Nullable RuntimeException failure;
+
+    /// Once only. No file is touched after it has returned, and the failure of a file is thrown as it is.
+    ///
+    /// @throws TimeoutException   when no byte has moved for `idleLimit`
+    /// @throws ExecutionException when the call has failed
+    /// @throws StoreException     after [#cancel]
+    <T> T run(Callable<T> call, Duration idleLimit) throws TimeoutException, ExecutionException {
+        Future<T> result = start(call);
+        try {
+            while (true) {
+                long lastNs = movedNs;
+                try {
+                    return result.get(lastNs + idleLimit.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    if (movedNs == lastNs) {
+                        throw e;
+                    }
+                }
+            }
+        } catch (CancellationException _) {
+            throw cancel();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw cancel();
+        } finally {
+            cancel();
+        }
+    }
+
+    private synchronized <T> Future<T> start(Callable<T> call) {
+        requireNoFailure();
+        var task = new FutureTask<>(call);
+        running = task;
+        Thread.ofVirtual().name("s3").start(task);
+        return task;
+    }
+
+    /// Returns why the call has ended.
+    RuntimeException cancel() {
+        return fail(new StoreException("the node stops"));
+    }
+
+    private synchronized RuntimeException fail(RuntimeException cause) {
+        failure = Objects.requireNonNullElse(failure, cause);
+        if (running != null) {
+            running.cancel(true);
+        }
+        return failure;
+    }
+
+    private void requireNoFailure() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    ObjectStore.Sink guard(ObjectStore.Sink sink) {
+        return (piece, position) -> move(() -> {
+            sink.write(piece, position);
+            return piece.length;
+        });
+    }
+
+    InputStream guard(InputStream content) {
+        var guarded = new FilterInputStream(content) {
+            @Override
+            public int read(byte[] target, int offset, int length) {
+                return move(() -> {
+                    try {
+                        return in.read(target, offset, length);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+            }
+        };
+        return new BufferedInputStream(guarded, PIECE_BYTES);
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // virtual threads have no time slices
+    private int move(IntSupplier fileAccess) {
+        // Hashing a segment never blocks, and would keep the other calls from the few carrier threads.
+        Thread.yield();
+        synchronized (this) {
+            requireNoFailure();
+            try {
+                return fileAccess.getAsInt();
+            } catch (RuntimeException e) {
+                throw fail(e);
+            } finally {
+                movedNs = System.nanoTime();
+            }
+        }
+    }
+}
