@@ -17,11 +17,17 @@ final class NodeProcess implements AutoCloseable {
 
     private final Path settings;
     private final Path log;
+    private final Map<String, String> variables;
     private final int httpPort = ReservedPorts.take();
     private Process process;
 
     /// Returns at once.
     NodeProcess(Path directory, Map<String, String> values) throws IOException {
+        this(directory, values, Map.of());
+    }
+
+    NodeProcess(Path directory, Map<String, String> values, Map<String, String> variables) throws IOException {
+        this.variables = variables;
         this.settings = Files.createDirectories(directory).resolve("server.properties");
         this.log = directory.resolve("log");
         var properties = new Properties();
@@ -35,7 +41,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     void start() throws IOException {
-        process = new ProcessBuilder(
+        var builder = new ProcessBuilder(
                         TOOLS.resolve("java").toString(),
                         "-Xmx128m",
                         "-XX:+UseSerialGC",
@@ -47,8 +53,22 @@ final class NodeProcess implements AutoCloseable {
                         Main.class.getName(),
                         settings.toString())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
+        builder.environment().putAll(withoutAws());
+        builder.environment().putAll(variables);
+        process = builder.start();
+    }
+
+    /// The AWS SDK finds nothing of the developer's, and asks neither an instance's metadata nor one of Amazon's hosts.
+    private Map<String, String> withoutAws() {
+        String noFile = settings.resolveSibling("none").toString();
+        return Map.of(
+                "AWS_EC2_METADATA_DISABLED", "true",
+                "AWS_REGION", "us-east-1",
+                "AWS_ENDPOINT_URL", "http://127.0.0.1:9",
+                "AWS_CONFIG_FILE", noFile,
+                "AWS_SHARED_CREDENTIALS_FILE", noFile);
     }
 
     boolean isAlive() {

@@ -5,6 +5,9 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -27,6 +30,8 @@ final class S3Clients {
     /// Half of it is random. So it is at least the second that Cloudflare R2 demands between two writes to a key.
     private static final Duration THROTTLED_PAUSE = Duration.ofSeconds(2);
 
+    private static final List<String> PROFILE_FILES = List.of("aws.configFile", "aws.sharedCredentialsFile");
+
     private S3Clients() {}
 
     static S3Client create(S3Bucket bucket, S3Credentials credentials) {
@@ -41,17 +46,33 @@ final class S3Clients {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 // After "Expect: 100-continue", HttpURLConnection drops the reason of a refusal.
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
-        bucket.endpoint().ifPresent(builder::endpointOverride);
-        if (bucket.endpoint().isPresent()) {
-            // The SDK refuses them together with an endpoint.
-            builder.dualstackEnabled(false).fipsEnabled(false);
+        // The SDK refuses these variants of Amazon's hosts together with an endpoint.
+        bucket.endpoint()
+                .ifPresent(url ->
+                        builder.endpointOverride(url).dualstackEnabled(false).fipsEnabled(false));
+        if (!credentials.isFixed()) {
+            return builder.overrideConfiguration(overrides.build()).build();
         }
-        if (credentials.isFixed()) {
-            // What the machine has set up for other programs must not reach this one.
-            builder.defaultsMode(DefaultsMode.STANDARD);
-            overrides.defaultProfileFile(ProfileFile.aggregator().build());
+        // What the machine has set up for other programs must not reach this one.
+        overrides.defaultProfileFile(ProfileFile.aggregator().build());
+        builder.defaultsMode(DefaultsMode.STANDARD).overrideConfiguration(overrides.build());
+        try {
+            return builder.build();
+        } catch (IllegalArgumentException _) {
+            return buildWithoutProfiles(builder);
         }
-        return builder.overrideConfiguration(overrides.build()).build();
+    }
+
+    /// The SDK parses the machine's profiles even when it is given others, and fails on some that the AWS CLI takes,
+    /// such as indented lines. Only system properties lead it elsewhere.
+    private static synchronized S3Client buildWithoutProfiles(S3ClientBuilder builder) {
+        var before = new HashMap<String, @Nullable String>();
+        PROFILE_FILES.forEach(name -> before.put(name, System.setProperty(name, "no-aws-profiles")));
+        try {
+            return builder.build();
+        } finally {
+            before.forEach((name, value) -> System.getProperties().compute(name, (_, _) -> value));
+        }
     }
 
     /// The client adds its usual conditions. Its circuit breaker would end all retries for a while after an outage,
