@@ -2,11 +2,14 @@ package io.highwater.broker.server;
 
 import static io.highwater.broker.server.TieredTopic.numbers;
 import static io.highwater.broker.server.TieredTopic.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.server.store.DirectoryStore;
 import io.highwater.testing.ports.ReservedPorts;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -220,6 +223,40 @@ class TieredStorageIT {
             Files.write(object, sound);
         }
         soon().ignoreExceptions().until(() -> topic.read(0).equals(numbers(0, 250)));
+    }
+
+    @Test
+    void theBlocksBeforeADamagedOneAreServed() throws Exception {
+        topic.write(100);
+        topic.tier();
+        Path object = objects(".log").getFirst();
+        byte[] damaged = Files.readAllBytes(object);
+        // The third download of a reader ends at about 80 records.
+        damaged[700_000] ^= 1;
+        Files.write(object, damaged);
+
+        var keys = new ArrayList<Integer>();
+        assertThatThrownBy(() -> topic.read(0, 100, Map.of(), keys)).hasMessageContaining("corrupt");
+        assertThat(keys).isEqualTo(numbers(0, keys.size())).hasSizeBetween(56, 70);
+    }
+
+    @Test
+    void aReaderOfFewRecordsDownloadsLittle() throws Exception {
+        topic.write(100);
+        topic.tier();
+        double before = downloadedBytes();
+
+        topic.read(50, 51, Map.of("max.partition.fetch.bytes", 1));
+        assertThat(downloadedBytes() - before).isBetween(10_000.0, 400_000.0);
+    }
+
+    private static double downloadedBytes() throws IOException {
+        URI metrics = URI.create("http://127.0.0.1:%s/metrics"
+                .formatted(broker.broker().httpPort().orElseThrow()));
+        try (var page = metrics.toURL().openStream()) {
+            return Double.parseDouble(new String(page.readAllBytes(), UTF_8)
+                    .replaceFirst("(?s).*\nhighwater_remote_downloaded_bytes_total (\\S+).*", "$1"));
+        }
     }
 
     private List<Path> objects(String suffix) {

@@ -109,9 +109,13 @@ final class TieredTopic implements AutoCloseable {
 
     /// Likewise, until the consumer has come to `end` or beyond.
     List<Integer> read(long offset, long end, Map<String, Object> fetchSettings) {
+        return read(offset, end, fetchSettings, new ArrayList<>());
+    }
+
+    /// Likewise into `keys`, which outlast a failure.
+    List<Integer> read(long offset, long end, Map<String, Object> fetchSettings, List<Integer> keys) {
         var settings = client(fetchSettings);
         settings.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none"));
-        var keys = new ArrayList<Integer>();
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, offset);

@@ -42,6 +42,9 @@ final class MissingTier implements RemoteTier {
     }
 
     @Override
+    public void reached(long localStartOffset) {}
+
+    @Override
     public CompletionStage<Lookup> offsetForTimestamp(long timestamp) {
         return CompletableFuture.completedFuture(Lookup.failed(ErrorCode.KAFKA_STORAGE_ERROR));
     }

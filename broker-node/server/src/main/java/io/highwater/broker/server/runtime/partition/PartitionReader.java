@@ -82,6 +82,9 @@ public final class PartitionReader {
             // A consumer that is merely ahead of this replica must not take it for a loss.
             return ReadOutcome.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
         }
+        if (offset == log.localStartOffset() && partition.tiering().hasColdRecords()) {
+            partition.tiering().remote().reached(offset);
+        }
         return read(offset, maxBytes, committedOnly ? stableOffset() : partition.highWatermark(), committedOnly);
     }
 

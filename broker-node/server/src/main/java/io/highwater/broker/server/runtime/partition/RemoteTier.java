@@ -31,6 +31,9 @@ public interface RemoteTier {
     /// As [PartitionLog#read], with at least one batch.
     Read read(long offset, int maxBytes, long upper);
 
+    /// A reader has arrived at the local start, perhaps through the records before it.
+    void reached(long localStartOffset);
+
     /// The first record before the local start whose timestamp is `timestamp` or later.
     CompletionStage<Lookup> offsetForTimestamp(long timestamp);
 

@@ -1,75 +1,70 @@
 package io.highwater.broker.server.runtime.tier;
 
 import io.highwater.broker.log.OffsetAndTimestamp;
-import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.BatchPosition;
 import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.server.runtime.partition.RemoteTier.Read;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Downloaded batches in a file, with one share of it. Thread-safety: immutable.
+/// Downloaded blocks in a file, with one share of it. Thread-safety: immutable.
 ///
 /// @param positions of some batches by their base offset, and of the first one under the lowest number
-record Chunk(
-        RemoteIndex.Entry entry,
-        FileRecords records,
-        NavigableMap<Long, Integer> positions,
-        List<AbortedTransaction> aborted)
-        implements AutoCloseable {
-    private static final int INDEX_INTERVAL_BYTES = 128 * 1024;
+record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer> positions) implements AutoCloseable {
     private static final int WINDOW_BYTES = 8 * 1024;
 
     /// Blocking.
-    static Chunk of(RemoteIndex index, RemoteIndex.Entry entry, FileRecords records) {
+    static Chunk of(RemoteIndex blocks, FileRecords records) {
         var positions = new TreeMap<>(Map.of(Long.MIN_VALUE, 0));
-        try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
-            while (walk.advanceOrFail()) {
-                if (walk.position() - positions.lastEntry().getValue() >= INDEX_INTERVAL_BYTES) {
-                    positions.put(walk.batch().baseOffset(), walk.position());
+        if (blocks.largestBlock() <= RemoteIndex.BLOCK_BYTES) {
+            blocks.entries().forEach(block -> positions.put(block.baseOffset(), block.position() - blocks.position()));
+        } else {
+            try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
+                while (walk.advanceOrFail()) {
+                    if (walk.position() - positions.lastEntry().getValue() >= RemoteIndex.BLOCK_BYTES) {
+                        positions.put(walk.batch().baseOffset(), walk.position());
+                    }
                 }
             }
         }
-        return new Chunk(entry, records, positions, overlapping(index.aborted(), entry.baseOffset(), entry.endOffset()))
-                .share();
+        return new Chunk(blocks, records, positions).share();
     }
 
     /// The same with another share of the file.
     Chunk share() {
-        return new Chunk(entry, records.between(0, entry.size()), positions, aborted);
+        return new Chunk(blocks, records.between(0, records.sizeInBytes()), positions);
     }
 
     /// As [RemoteTier#read].
     Read read(long offset, int maxBytes, long upper) {
         Optional<BatchPosition> first = find(offset);
         if (first.isEmpty()) {
-            return new Read.Hole(entry.endOffset());
+            return new Read.Hole(blocks.endOffset());
         }
         int from = first.get().position();
-        int end = find(upper).map(BatchPosition::position).orElse(entry.size());
+        int end = find(upper).map(BatchPosition::position).orElse(records.sizeInBytes());
         int size = Math.min(end - from, Math.max(maxBytes, first.get().size()));
         if (size <= 0) {
             return new Read.Pending();
         }
         FileRecords found = records.between(from, from + size);
-        boolean hasMore = from + size < end || entry.endOffset() < upper;
-        return new Read.Found(hasMore ? found.withMore() : found, overlapping(aborted, offset, upper));
+        boolean hasMore = from + size < end || blocks.endOffset() < upper;
+        return new Read.Found(hasMore ? found.withMore() : found, blocks.abortedBetween(offset, upper));
     }
 
     /// The batch that holds `offset`, or the next one.
     private Optional<BatchPosition> find(long offset) {
-        if (offset >= entry.endOffset()) {
+        if (offset >= blocks.endOffset()) {
             return Optional.empty();
         }
         FileRecords rest = records.between(
-                Objects.requireNonNull(positions.floorEntry(offset)).getValue(), entry.size());
+                Objects.requireNonNull(positions.floorEntry(offset)).getValue(), records.sizeInBytes());
         try (BatchScanner walk = rest.scan(WINDOW_BYTES)) {
             while (walk.advanceOrFail()) {
                 if (walk.batch().lastOffset() >= offset) {
@@ -114,10 +109,6 @@ record Chunk(
     /// A topic that was once compacted may have batches without records.
     static long newestRecord(RecordBatch batch) {
         return batch.recordCount() == 0 ? RecordBatch.NO_TIMESTAMP : batch.maxTimestamp();
-    }
-
-    private static List<AbortedTransaction> overlapping(List<AbortedTransaction> all, long from, long upper) {
-        return all.stream().filter(one -> one.overlaps(from, upper)).toList();
     }
 
     @Override

@@ -1,55 +1,86 @@
 package io.highwater.broker.server.runtime.tier;
 
 import java.util.Comparator;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/// The downloaded chunks of a node. A download reserves its room first, and a chunk that a reader has not finished is
-/// not displaced for a while. So with more readers than room, some wait instead of all downloading in vain.
+/// The downloaded chunks of a node. A chunk is in use until a reader asks for what lies behind it.
+///
+/// A download reserves its room first. It takes that of finished chunks, and then displaces those that have been in
+/// use for longest without a read: their readers may have gone. A reader that comes back proves that they have not.
+/// Such readers wait for room and seldom displace another, or all would take turns at downloading in vain.
 ///
 /// Thread-safety: any thread. Times are by the monotonic clock.
 final class ChunkCache {
+    /// So that the reader who has waited for a chunk gets it.
     private static final long PROTECTED_MS = 3_000;
+
+    /// Between two displacements for readers that were displaced themselves, for each MiB or part of one.
+    private static final long RETURN_MS = 1_000;
+
     private static final long IDLE_MS = 120_000;
+    private static final long ABANDONED_MS = 3_600_000;
 
     /// Each chunk is an open file, and has its aborted transactions on the heap.
     private static final int MAX_CHUNKS = 1_024;
 
     private static final int MAX_ABORTED = 100_000;
+    private static final int MAX_REMEMBERED = 16_384;
+    private static final Comparator<Place> ORDER =
+            Comparator.comparing(Place::segment).thenComparingLong(Place::offset);
 
     private final long capacity;
     private final Executor closer;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final NavigableMap<Place, Slot> byPlace =
-            new TreeMap<>(Comparator.comparing(Place::segment).thenComparingLong(Place::offset));
-    private final SequencedSet<Slot> byUse = new LinkedHashSet<>();
+    private final NavigableMap<Place, Slot> byPlace = new TreeMap<>(ORDER);
+
+    /// The oldest first.
+    private final SequencedSet<Slot> inUse = new LinkedHashSet<>();
+
+    private final SequencedSet<Slot> finished = new LinkedHashSet<>();
+
+    /// The end offsets of chunks that had to leave while in use.
+    private final NavigableMap<Place, Long> displaced = new TreeMap<>(ORDER);
+
+    /// While all chunks are being read, room goes only to places that were refused before. Otherwise each reader would
+    /// take the room of the chunk that it has just finished, and the others would never have a turn.
+    private final Set<Place> refused = new HashSet<>();
+
+    private long crowdedUntilMs = Long.MIN_VALUE;
+    private long nextReturnMs = Long.MIN_VALUE;
+    private long reservedBytes;
     private long bytes;
     private int chunks;
     private int aborted;
     private boolean closed;
 
     /// @param segment the key of its object
-    record Place(String segment, long offset) {}
+    record Place(String segment, long offset) {
+        boolean isIn(Place base, long endOffset) {
+            return segment.equals(base.segment) && offset < endOffset;
+        }
+    }
+
+    record Cached(Chunk chunk, ReadAhead next) {}
 
     private static final class Slot {
         final Place place;
         final Chunk chunk;
+        final ReadAhead next;
         long usedMs;
-        boolean isFinished;
 
-        Slot(Place place, Chunk chunk, long nowMs) {
+        Slot(Place place, Chunk chunk, ReadAhead next, long nowMs) {
             this.place = place;
             this.chunk = chunk;
+            this.next = next;
             this.usedMs = nowMs;
         }
     }
@@ -61,117 +92,168 @@ final class ChunkCache {
         this.closer = closer;
     }
 
+    // --- reading
+
     /// The chunk that holds the place, with a share for the caller.
-    Optional<Chunk> take(Place place, long nowMs) {
-        return locked(() -> find(place).map(slot -> {
+    synchronized Optional<Cached> take(Place place, long nowMs) {
+        return find(place).map(slot -> {
             slot.usedMs = nowMs;
-            slot.isFinished = false;
-            byUse.addLast(slot);
-            return slot.chunk.share();
-        }));
-    }
-
-    boolean contains(Place place) {
-        return locked(() -> find(place).isPresent());
-    }
-
-    /// A reader has reached the end of the chunk.
-    void finished(Place place) {
-        change(() -> find(place).ifPresent(slot -> slot.isFinished = true));
-    }
-
-    /// Whether a download may begin; it then ends with [#release].
-    ///
-    /// @param isAhead whether no reader waits for it yet. It then leaves a quarter of the room to those that do.
-    boolean reserve(int size, boolean isAhead, long nowMs) {
-        long room = (isAhead ? capacity - capacity / 4 : capacity) - size;
-        BooleanSupplier fits =
-                () -> (bytes <= room && chunks < MAX_CHUNKS && aborted < MAX_ABORTED) || (chunks == 0 && !isAhead);
-        return locked(() -> {
-            evict(slot -> !fits.getAsBoolean() && (slot.isFinished || nowMs - slot.usedMs > PROTECTED_MS));
-            boolean isGranted = fits.getAsBoolean();
-            if (isGranted) {
-                count(1, size, 0);
-            }
-            return isGranted;
+            finished.remove(slot);
+            inUse.addLast(slot);
+            return new Cached(slot.chunk.share(), slot.next);
         });
     }
 
-    void release(int reserved) {
-        change(() -> count(-1, reserved, 0));
+    /// A reader has left this place behind. Empty unless a chunk ends with it.
+    synchronized Optional<ReadAhead> pass(Place place) {
+        return find(place)
+                .filter(slot -> slot.chunk.blocks().endOffset() == place.offset + 1)
+                .map(slot -> {
+                    inUse.remove(slot);
+                    finished.add(slot);
+                    return slot.next;
+                });
     }
 
-    /// Keeps a share of the chunk.
-    void add(String segment, Chunk chunk, long nowMs) {
-        var place = new Place(segment, chunk.entry().baseOffset());
-        change(() -> {
-            if (!closed && !byPlace.containsKey(place)) {
-                var slot = new Slot(place, chunk.share(), nowMs);
-                byPlace.put(place, slot);
-                byUse.addLast(slot);
-                count(1, chunk.entry().size(), chunk.aborted().size());
-            }
-        });
-    }
-
-    /// Gives back the room of idle chunks.
-    void expire(long nowMs) {
-        change(() -> evict(slot -> nowMs - slot.usedMs > IDLE_MS));
-    }
-
-    /// Gives back all room: the disk is full or failing.
-    void clear() {
-        change(() -> evict(_ -> true));
-    }
-
-    void close() {
-        change(() -> closed = true);
-        clear();
-    }
-
-    /// With the downloads under way.
-    long sizeInBytes() {
-        return locked(() -> bytes);
+    synchronized boolean contains(Place place) {
+        return find(place).isPresent();
     }
 
     private Optional<Slot> find(Place place) {
         return Optional.ofNullable(byPlace.floorEntry(place))
                 .map(Map.Entry::getValue)
-                .filter(slot -> slot.place.segment.equals(place.segment)
-                        && place.offset < slot.chunk.entry().endOffset());
+                .filter(slot -> place.isIn(slot.place, slot.chunk.blocks().endOffset()));
     }
 
-    private void evict(Predicate<Slot> leaves) {
-        for (Iterator<Slot> slots = byUse.iterator(); slots.hasNext(); ) {
-            Slot slot = slots.next();
-            if (leaves.test(slot)) {
-                slots.remove();
-                byPlace.remove(slot.place);
-                count(-1, slot.chunk.entry().size(), slot.chunk.aborted().size());
-                closer.execute(slot.chunk::close);
-            }
+    // --- downloading
+
+    /// The room that no reader needs at present.
+    synchronized long spareBytes(long nowMs) {
+        return capacity
+                - reservedBytes
+                - recent(nowMs).stream()
+                        .mapToLong(slot -> slot.chunk.blocks().sizeInBytes())
+                        .sum();
+    }
+
+    /// Whether a download that nobody waits for leaves enough to the others.
+    synchronized boolean hasRoomAhead(int size, long nowMs) {
+        return size <= spareBytes(nowMs) / 2 && recent(nowMs).size() < MAX_CHUNKS / 2;
+    }
+
+    private List<Slot> recent(long nowMs) {
+        return inUse.reversed().stream()
+                .takeWhile(slot -> nowMs - slot.usedMs <= IDLE_MS)
+                .toList();
+    }
+
+    /// Whether a download of this place may begin; it then ends with [#release].
+    synchronized boolean reserve(Place place, int size, long nowMs) {
+        Optional<Place> earlier = Optional.ofNullable(displaced.floorEntry(place))
+                .filter(gone -> place.isIn(gone.getKey(), gone.getValue()))
+                .map(Map.Entry::getKey);
+        if (nowMs >= crowdedUntilMs || refused.contains(place)) {
+            makeRoom(size, earlier.isPresent(), nowMs);
         }
+        if (!fits(size)) {
+            refused.add(place);
+            return false;
+        }
+        refused.remove(place);
+        earlier.ifPresent(displaced::remove);
+        reservedBytes += size;
+        count(1, size, 0);
+        return true;
+    }
+
+    private void makeRoom(int size, boolean wasDisplaced, long nowMs) {
+        evictWhile(finished, _ -> !fits(size));
+        if (fits(size) || (wasDisplaced && nowMs < nextReturnMs)) {
+            return;
+        }
+        while (!fits(size) && !inUse.isEmpty() && nowMs - inUse.getFirst().usedMs > PROTECTED_MS) {
+            displace(inUse.removeFirst());
+        }
+        if (!fits(size)) {
+            crowdedUntilMs = nowMs + PROTECTED_MS;
+        } else if (wasDisplaced) {
+            nextReturnMs = nowMs + RETURN_MS * Math.ceilDiv(size, 1 << 20);
+        }
+    }
+
+    private boolean fits(int size) {
+        return chunks == 0 || (bytes + size <= capacity && chunks < MAX_CHUNKS && aborted < MAX_ABORTED);
+    }
+
+    private void displace(Slot slot) {
+        if (displaced.size() == MAX_REMEMBERED) {
+            displaced.clear();
+        }
+        displaced.put(slot.place, slot.chunk.blocks().endOffset());
+        evict(slot);
+    }
+
+    synchronized void release(int reserved) {
+        reservedBytes -= reserved;
+        count(-1, reserved, 0);
+    }
+
+    /// Keeps a share of the chunk.
+    synchronized void add(String segment, Chunk chunk, ReadAhead next, long nowMs) {
+        var place = new Place(segment, chunk.blocks().baseOffset());
+        if (!closed && !byPlace.containsKey(place)) {
+            var slot = new Slot(place, chunk.share(), next, nowMs);
+            byPlace.put(place, slot);
+            inUse.addLast(slot);
+            count(1, chunk.blocks().sizeInBytes(), next.index().aborted().size());
+        }
+    }
+
+    // --- room
+
+    /// Gives back the room of idle chunks.
+    synchronized void expire(long nowMs) {
+        evictWhile(finished, slot -> nowMs - slot.usedMs > IDLE_MS);
+        evictWhile(inUse, slot -> nowMs - slot.usedMs > ABANDONED_MS);
+        if (chunks == 0) {
+            displaced.clear();
+        }
+        if (nowMs >= crowdedUntilMs || refused.size() > MAX_REMEMBERED) {
+            refused.clear();
+        }
+    }
+
+    /// Gives back all room: the disk is full or failing.
+    synchronized void clear() {
+        evictWhile(finished, _ -> true);
+        evictWhile(inUse, _ -> true);
+    }
+
+    synchronized void close() {
+        closed = true;
+        clear();
+    }
+
+    /// With the downloads under way.
+    synchronized long sizeInBytes() {
+        return bytes;
+    }
+
+    private void evictWhile(SequencedSet<Slot> slots, Predicate<Slot> leaves) {
+        while (!slots.isEmpty() && leaves.test(slots.getFirst())) {
+            evict(slots.removeFirst());
+        }
+    }
+
+    private void evict(Slot slot) {
+        byPlace.remove(slot.place);
+        count(-1, slot.chunk.blocks().sizeInBytes(), slot.next.index().aborted().size());
+        closer.execute(slot.chunk::close);
     }
 
     private void count(int sign, long size, int transactions) {
         chunks += sign;
         bytes += sign * size;
         aborted += sign * transactions;
-    }
-
-    private void change(Runnable work) {
-        var _ = locked(() -> {
-            work.run();
-            return true;
-        });
-    }
-
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
     }
 }

@@ -37,11 +37,15 @@ final class ColdReader {
 
     private static final int MAX_SEARCHES = 32;
 
+    /// A download takes at most one of so many parts of the cache's spare room. More readers get smaller chunks.
+    private static final int SPARE_PARTS = 8;
+
     private final Partition partition;
     private final Shard shard;
     private final LogView log;
     private final RemoteLog remote;
     private final Shared shared;
+    private final ChunkCache cache;
     private final Alarm roomCheck;
     private final Set<Long> awaited = new HashSet<>();
     private final Map<Long, ErrorCode> failures = new HashMap<>();
@@ -49,12 +53,19 @@ final class ColdReader {
     private @Nullable CompletionStage<Void> loading;
     private int searches;
 
+    /// The least room that a download needs, as far as the last one could tell.
+    private int blockBytes;
+
+    /// @param chunk empty when the first block is larger than the reserved room; the reader then asks again
+    private record Download(RemoteIndex index, Optional<Chunk> chunk) {}
+
     ColdReader(LogView log, RemoteLog remote, Shared shared) {
         this.partition = log.partition();
         this.shard = partition.shard();
         this.log = log;
         this.remote = remote;
         this.shared = shared;
+        this.cache = shared.cache();
         this.roomCheck = new Alarm(shard, partition::wakeParked);
     }
 
@@ -66,69 +77,83 @@ final class ColdReader {
 
     /// As [RemoteTier#read].
     Read read(long offset, int maxBytes, long upper) {
+        ReadAhead plan = reach(offset);
         ErrorCode failure = failures.remove(offset);
-        Optional<ChunkCache.Place> place = segmentOf(offset).map(segment -> place(segment, offset));
-        Optional<Chunk> cached = place.flatMap(known -> shared.cache().take(known, shard.monotonicMs()));
+        Optional<ChunkCache.Cached> cached = placeOf(offset).flatMap(place -> cache.take(place, shard.monotonicMs()));
         if (cached.isPresent()) {
-            return read(cached.get(), place.orElseThrow(), maxBytes, upper);
+            return read(cached.get(), offset, maxBytes, upper);
         }
         if (failure != null) {
             return new Read.Failed(failure);
         }
-        fetch(offset, false);
+        fetch(offset, plan, false);
         return new Read.Pending();
     }
 
-    private Read read(Chunk chunk, ChunkCache.Place place, int maxBytes, long upper) {
-        try (chunk) {
-            // Before this one counts as finished: a fetch that waits for more bytes reads it again.
-            long next = chunk.entry().endOffset();
-            if (next < log.localStartOffset() && !failures.containsKey(next)) {
-                fetch(next, true);
+    /// Only the next request shows that a reader has taken a chunk: an answer may have had no room for the records,
+    /// and a member of a share group takes few of them.
+    ReadAhead reach(long offset) {
+        return placeOf(offset - 1).flatMap(cache::pass).orElse(ReadAhead.FIRST);
+    }
+
+    private Read read(ChunkCache.Cached cached, long offset, int maxBytes, long upper) {
+        try (Chunk chunk = cached.chunk()) {
+            long next = chunk.blocks().endOffset();
+            if (cached.next().isSequential() && next < log.localStartOffset() && !failures.containsKey(next)) {
+                fetch(next, cached.next(), true);
             }
-            Read read = chunk.read(place.offset(), maxBytes, upper);
-            if (read instanceof Read.Found(var records, var _)
-                    && records.position() + records.sizeInBytes()
-                            == chunk.entry().size()) {
-                shared.cache().finished(place);
-            }
-            return read;
+            return chunk.read(offset, maxBytes, upper);
         } catch (DirectoryFaultException | CorruptBatchException e) {
             // The cache may lie on another disk than the partition.
             return new Read.Failed(report(e));
         }
     }
 
-    private void fetch(long offset, boolean isAhead) {
+    private void fetch(long offset, ReadAhead plan, boolean isAhead) {
         if (awaited.contains(offset)) {
             return;
         }
         Optional<RemoteSegment> segment = segmentOf(offset);
         if (segment.isEmpty()) {
             await(offset, loadManifestWith(offset));
-        } else if (!shared.cache().contains(place(segment.get(), offset))) {
-            download(segment.get(), offset, isAhead);
+        } else if (!cache.contains(place(segment.get(), offset))) {
+            download(segment.get(), offset, plan, isAhead);
         }
     }
 
-    private void download(RemoteSegment segment, long offset, boolean isAhead) {
-        int size = Math.min(segment.sizeInBytes(), RemoteIndex.CHUNK_BYTES);
-        if (!shared.cache().reserve(size, isAhead, shard.monotonicMs())) {
-            roomCheck.ringBy(shard.monotonicMs() + PAUSE_MS);
+    private void download(RemoteSegment segment, long offset, ReadAhead plan, boolean isAhead) {
+        long nowMs = shard.monotonicMs();
+        int wanted = plan.equals(ReadAhead.FIRST)
+                ? plan.bytes()
+                : Math.clamp(cache.spareBytes(nowMs) / SPARE_PARTS, RemoteIndex.BLOCK_BYTES, plan.bytes());
+        int room = Math.min(Math.max(wanted, blockBytes), segment.sizeInBytes());
+        if (isAhead && !cache.hasRoomAhead(room, nowMs)) {
             return;
         }
-        CompletionStage<Chunk> download = shared.downloads().submit(shard, size, () -> {
-            RemoteIndex index = remote.index(segment);
-            return remote.download(segment, index, index.from(offset).getFirst());
+        if (!cache.reserve(place(segment, offset), room, nowMs)) {
+            roomCheck.ringBy(nowMs + PAUSE_MS);
+            return;
+        }
+        CompletionStage<Download> download = shared.downloads().submit(shard, room, () -> {
+            RemoteIndex index = plan.indexFrom(offset, segment)
+                    .orElseGet(() -> remote.index(segment).slice(offset, ReadAhead.INDEXED_BYTES));
+            return new Download(
+                    index,
+                    Optional.of(index.slice(offset, wanted))
+                            .filter(blocks -> blocks.sizeInBytes() <= room)
+                            .map(blocks -> remote.download(segment, blocks)));
         });
-        await(
-                offset,
-                download.whenComplete((_, _) -> shared.cache().release(size)).thenAccept(chunk -> {
-                    try (chunk) {
-                        shared.cache().add(remote.key(segment), chunk, shard.monotonicMs());
-                        shared.metrics().downloadedBytes().add(chunk.entry().size());
-                    }
-                }));
+        await(offset, download.whenComplete((_, _) -> cache.release(room)).thenAccept(done -> {
+            blockBytes = done.index().largestBlock();
+            done.chunk().ifPresent(chunk -> keep(segment, chunk, ReadAhead.after(wanted, done.index())));
+        }));
+    }
+
+    private void keep(RemoteSegment segment, Chunk chunk, ReadAhead next) {
+        try (chunk) {
+            cache.add(remote.key(segment), chunk, next, shard.monotonicMs());
+            shared.metrics().downloadedBytes().add(chunk.blocks().sizeInBytes());
+        }
     }
 
     private void await(long offset, CompletionStage<Void> work) {
@@ -190,6 +215,10 @@ final class ColdReader {
         return manifest.find(offset).filter(segment -> segment.hasColdRecordsOf(log));
     }
 
+    private Optional<ChunkCache.Place> placeOf(long offset) {
+        return segmentOf(offset).map(segment -> place(segment, offset));
+    }
+
     private ChunkCache.Place place(RemoteSegment segment, long offset) {
         return new ChunkCache.Place(remote.key(segment), offset);
     }
@@ -223,7 +252,7 @@ final class ColdReader {
             return partition.isLeader() ? ErrorCode.CORRUPT_MESSAGE : ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (!(cause instanceof StoreException)) {
-            shared.cache().clear();
+            cache.clear();
         }
         return ErrorCode.KAFKA_STORAGE_ERROR;
     }

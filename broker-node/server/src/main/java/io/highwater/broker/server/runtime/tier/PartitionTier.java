@@ -35,6 +35,11 @@ final class PartitionTier implements RemoteTier {
     }
 
     @Override
+    public void reached(long localStartOffset) {
+        var _ = reader.reach(localStartOffset);
+    }
+
+    @Override
     public CompletionStage<Lookup> offsetForTimestamp(long timestamp) {
         return reader.search(timestamp, search -> search.first(timestamp));
     }

@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-/// Divides a remote segment into chunks of whole batches, which are downloaded one by one.
+/// Divides a remote segment into blocks of whole batches. A download takes one or several.
 ///
 /// @param aborted see [SegmentRange#aborted]
 record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
-    /// Only a single batch makes a larger chunk.
-    static final int CHUNK_BYTES = 4 * 1024 * 1024;
+    /// A single batch can make a larger block, and those of release a98b8572 have 4 MiB.
+    static final int BLOCK_BYTES = 128 * 1024;
 
     /// @param checksum CRC-32C of all its bytes; those of the batches leave out offsets and epochs
     record Entry(long baseOffset, long endOffset, int position, int size, long maxTimestamp, int checksum) {}
@@ -39,7 +39,7 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
         try (BatchScanner walk = records.scan(BatchScanner.LONG_WALK)) {
             while (walk.advanceOrFail()) {
                 walk.requireValid(nextOffset, range.endOffset());
-                if (walk.nextPosition() - from > CHUNK_BYTES && walk.position() > from) {
+                if (walk.nextPosition() - from > BLOCK_BYTES && walk.position() > from) {
                     entries.add(entry(records, from, walk.position(), baseOffset, nextOffset, maxTimestamp));
                     from = walk.position();
                     baseOffset = nextOffset;
@@ -54,27 +54,71 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
     }
 
     private static Entry entry(FileRecords all, int from, int to, long baseOffset, long endOffset, long maxTimestamp) {
-        FileRecords chunk = all.between(from, to);
-        try {
-            return new Entry(
-                    baseOffset, endOffset, from - (int) all.position(), to - from, maxTimestamp, checksum(chunk));
-        } finally {
-            chunk.release();
-        }
+        return new Entry(
+                baseOffset, endOffset, from - (int) all.position(), to - from, maxTimestamp, checksum(all, from, to));
     }
 
-    static int checksum(FileRecords records) {
+    /// Whether a file has exactly these blocks. Blocking.
+    boolean matches(FileRecords file) {
+        return entries.stream().allMatch(entry -> {
+            int from = entry.position - position();
+            return checksum(file, from, from + entry.size) == entry.checksum;
+        });
+    }
+
+    private static int checksum(FileRecords all, int from, int to) {
+        FileRecords records = all.between(from, to);
         try (var in = new CheckedInputStream(records.stream(), new CRC32C())) {
             in.transferTo(OutputStream.nullOutputStream());
             return (int) in.getChecksum().getValue();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            records.release();
         }
     }
 
-    /// The chunks from the one that holds `offset` on.
+    /// The blocks from the one that holds `offset` on.
     List<Entry> from(long offset) {
         return entries.stream().dropWhile(entry -> entry.endOffset <= offset).toList();
+    }
+
+    /// As many of [#from] as fit into `maxBytes`, and at least the first.
+    RemoteIndex slice(long offset, int maxBytes) {
+        List<Entry> rest = from(offset);
+        if (rest.isEmpty()) {
+            return new RemoteIndex(rest, List.of());
+        }
+        Entry first = rest.getFirst();
+        List<Entry> taken = rest.stream()
+                .takeWhile(entry -> entry.equals(first) || entry.position + entry.size - first.position <= maxBytes)
+                .toList();
+        return new RemoteIndex(taken, abortedBetween(first.baseOffset, taken.getLast().endOffset));
+    }
+
+    List<AbortedTransaction> abortedBetween(long from, long upper) {
+        return aborted.stream().filter(one -> one.overlaps(from, upper)).toList();
+    }
+
+    long baseOffset() {
+        return entries.getFirst().baseOffset;
+    }
+
+    long endOffset() {
+        return entries.getLast().endOffset;
+    }
+
+    /// In the object.
+    int position() {
+        return entries.getFirst().position;
+    }
+
+    int sizeInBytes() {
+        return entries.getLast().position + entries.getLast().size - position();
+    }
+
+    int largestBlock() {
+        return entries.stream().mapToInt(Entry::size).max().orElseThrow();
     }
 
     long maxTimestamp() {

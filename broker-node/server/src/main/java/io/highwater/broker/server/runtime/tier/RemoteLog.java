@@ -80,7 +80,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         return store.read(key(segment) + SegmentNames.LOG, segment.sizeInBytes() - 1, 1, (_, _) -> {});
     }
 
-    /// Whether the segment has this batch. It costs a few bytes for the last batch, and a chunk for any other.
+    /// Whether the segment has this batch. It costs a few bytes for the last batch, and a block for any other.
     ///
     /// @throws DamagedObjectException when that cannot be told
     boolean has(RemoteSegment segment, BatchHeader batch) {
@@ -103,8 +103,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
 
     /// As [BatchHeader#at].
     Optional<BatchHeader> batchAt(RemoteSegment segment, long offset) {
-        RemoteIndex index = index(segment);
-        try (Chunk chunk = download(segment, index, index.from(offset).getFirst())) {
+        try (Chunk chunk = download(segment, index(segment).slice(offset, 0))) {
             return chunk.read(offset, 1, Long.MAX_VALUE) instanceof RemoteTier.Read.Found(var records, var _)
                     ? BatchHeader.at(offset, records)
                     : Optional.empty();
@@ -147,28 +146,31 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
 
     RemoteIndex index(RemoteSegment segment) {
         return index(key(segment))
-                .filter(index -> index.entries().getLast().endOffset() == segment.endOffset())
+                .filter(index -> index.endOffset() == segment.endOffset())
                 .orElseThrow(() -> damaged(key(segment) + INDEX, segment.endOffset()));
     }
 
-    /// The caller closes the chunk.
-    Chunk download(RemoteSegment segment, RemoteIndex index, RemoteIndex.Entry entry) {
+    /// The caller closes the chunk. It ends early if a later block is damaged.
+    Chunk download(RemoteSegment segment, RemoteIndex blocks) {
         String key = key(segment) + SegmentNames.LOG;
         LogFile file = scratch.get();
-        FileRecords records = FileRecords.owning(file, entry.size());
+        FileRecords records = FileRecords.owning(file, blocks.sizeInBytes());
         try {
             boolean isWhole = store.read(
                     key,
-                    entry.position(),
-                    entry.size(),
+                    blocks.position(),
+                    blocks.sizeInBytes(),
                     (piece, position) -> file.write(Unpooled.wrappedBuffer(piece), position));
-            if (!isWhole || RemoteIndex.checksum(records) != entry.checksum()) {
-                throw damaged(key, entry.endOffset());
+            if (isWhole && blocks.matches(records)) {
+                return Chunk.of(blocks, records);
             }
-            return Chunk.of(index, entry, records);
+            if (blocks.entries().size() == 1) {
+                throw damaged(key, isWhole ? blocks.endOffset() : segment.endOffset());
+            }
         } finally {
             records.release();
         }
+        return download(segment, blocks.slice(blocks.baseOffset(), blocks.sizeInBytes() / 2));
     }
 
     /// How the keys of its objects begin.

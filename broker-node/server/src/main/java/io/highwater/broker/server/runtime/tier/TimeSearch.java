@@ -5,7 +5,7 @@ import io.highwater.broker.log.OffsetAndTimestamp;
 import java.util.List;
 import java.util.Optional;
 
-/// A search by time in remote segments. Manifest and indexes lead it to one chunk, as a rule. Blocking.
+/// A search by time in remote segments. Manifest and indexes lead it to one block, as a rule. Blocking.
 ///
 /// @param fromOffset the start of the log, which may lie within the first segment
 record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffset) {
@@ -22,7 +22,7 @@ record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffse
         return index.from(fromOffset).stream()
                 .filter(entry -> entry.maxTimestamp() >= timestamp)
                 .flatMap(entry -> {
-                    try (Chunk chunk = remote.download(segment, index, entry)) {
+                    try (Chunk chunk = remote.download(segment, index.slice(entry.baseOffset(), 0))) {
                         return chunk.search(timestamp, fromOffset).stream();
                     }
                 })
@@ -44,7 +44,7 @@ record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffse
         }
         RemoteIndex index = remote.index(segment);
         List<RemoteIndex.Entry> entries = index.from(fromOffset);
-        try (Chunk first = remote.download(segment, index, entries.getFirst())) {
+        try (Chunk first = remote.download(segment, index.slice(fromOffset, 0))) {
             return entries.stream()
                     .skip(1)
                     .mapToLong(RemoteIndex.Entry::maxTimestamp)

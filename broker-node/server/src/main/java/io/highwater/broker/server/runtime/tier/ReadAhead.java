@@ -1,0 +1,35 @@
+package io.highwater.broker.server.runtime.tier;
+
+import io.highwater.broker.core.tier.RemoteSegment;
+import java.util.List;
+import java.util.Optional;
+
+/// What a chunk leaves to the download behind it. A reader begins with one block, and each chunk that it passes
+/// doubles the next. So what is downloaded in vain stays in proportion to what was read.
+///
+/// @param bytes how much to download, if the cache has the room
+/// @param index the blocks of the chunk and some behind it, because a whole index can be larger than a chunk
+record ReadAhead(int bytes, RemoteIndex index) {
+    static final int MAX_BYTES = 4 * 1024 * 1024;
+    static final int INDEXED_BYTES = 3 * MAX_BYTES;
+
+    /// For a reader that does not come from a chunk.
+    static final ReadAhead FIRST = new ReadAhead(RemoteIndex.BLOCK_BYTES, new RemoteIndex(List.of(), List.of()));
+
+    /// @param bytes what was allowed to the chunk, which may be smaller at the end of a segment
+    static ReadAhead after(int bytes, RemoteIndex index) {
+        return new ReadAhead(Math.min(2 * bytes, MAX_BYTES), index);
+    }
+
+    /// Whether the reader has come so far that the next chunk is worth downloading before it is asked for.
+    boolean isSequential() {
+        return bytes >= MAX_BYTES / 2;
+    }
+
+    /// Empty unless it has all the blocks that a download from `offset` on may take.
+    Optional<RemoteIndex> indexFrom(long offset, RemoteSegment segment) {
+        return Optional.of(index.slice(offset, INDEXED_BYTES))
+                .filter(rest -> !rest.entries().isEmpty()
+                        && (rest.sizeInBytes() >= bytes || rest.endOffset() == segment.endOffset()));
+    }
+}
