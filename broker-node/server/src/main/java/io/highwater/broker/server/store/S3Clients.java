@@ -41,7 +41,7 @@ final class S3Clients {
                 .forcePathStyle(bucket.isPathStyle())
                 .credentialsProvider(credentials)
                 .httpClient(UrlConnectionHttpClient.create(S3Clients::open))
-                // R2 and MinIO refuse some of the checksums and encodings. Each body has a Content-MD5 instead.
+                // Other stores refuse some of its checksums and encodings. Each body has a Content-MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 // After "Expect: 100-continue", HttpURLConnection drops the reason of a refusal.
