@@ -1,9 +1,5 @@
 package io.highwater.broker.server.store;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +8,6 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
@@ -30,6 +25,10 @@ final class S3Clients {
     /// Half of it is random. So it is at least the second that Cloudflare R2 demands between two writes to a key.
     private static final Duration THROTTLED_PAUSE = Duration.ofSeconds(2);
 
+    /// `HttpURLConnection` gives only the status of a refusal that follows `Expect: 100-continue`, and nothing of one
+    /// that comes while it writes. So only bodies that may not fit into the socket's buffer are announced.
+    private static final long ASK_FIRST_BYTES = 1024 * 1024;
+
     private static final List<String> PROFILE_FILES = List.of("aws.configFile", "aws.sharedCredentialsFile");
 
     private S3Clients() {}
@@ -40,12 +39,12 @@ final class S3Clients {
                 .region(Region.of(bucket.region()))
                 .forcePathStyle(bucket.isPathStyle())
                 .credentialsProvider(credentials)
-                .httpClient(UrlConnectionHttpClient.create(S3Clients::open))
+                .httpClient(new S3HttpClient())
                 // Other stores refuse some of its checksums and encodings. Each body has a Content-MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                // After "Expect: 100-continue", HttpURLConnection drops the reason of a refusal.
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
+                .serviceConfiguration(
+                        s3 -> s3.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(ASK_FIRST_BYTES));
         // The SDK refuses these variants of Amazon's hosts together with an endpoint.
         bucket.endpoint()
                 .ifPresent(url ->
@@ -80,19 +79,11 @@ final class S3Clients {
     private static RetryStrategy retries() {
         return DefaultRetryStrategy.standardStrategyBuilder()
                 .maxAttempts(ATTEMPTS)
-                .retryOnException(error -> error instanceof S3Exception refusal && refusal.statusCode() == 409)
+                .retryOnException(error -> error instanceof S3Exception refusal
+                        && (refusal.statusCode() == 409 || refusal.statusCode() >= 500))
                 .throttlingBackoffStrategy(
                         BackoffStrategy.exponentialDelayHalfJitter(THROTTLED_PAUSE, THROTTLED_PAUSE.multipliedBy(2)))
                 .circuitBreakerEnabled(false)
                 .build();
-    }
-
-    /// With the JVM's proxies and trust store, and without time limits: those are the [Transfer]'s.
-    private static HttpURLConnection open(URI uri) {
-        try {
-            return (HttpURLConnection) uri.toURL().openConnection();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

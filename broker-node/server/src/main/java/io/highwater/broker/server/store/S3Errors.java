@@ -1,5 +1,6 @@
 package io.highwater.broker.server.store;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -20,7 +21,15 @@ record S3Errors(S3Bucket bucket, S3Credentials credentials) {
         };
     }
 
-    StoreException noAnswer(String reason) {
+    StoreException silence(Duration time, boolean wasAsked) {
+        return wasAsked || credentials.isFixed()
+                ? noAnswer("silent for %s s".formatted(time.toSeconds()))
+                : new StoreException(
+                        "the AWS SDK has waited %s s for credentials; check that this node reaches STS or its source of them"
+                                .formatted(time.toSeconds()));
+    }
+
+    private StoreException noAnswer(String reason) {
         return StoreException.quoting(
                 bucket + " does not answer",
                 credentials.redact(reason),
@@ -63,7 +72,17 @@ record S3Errors(S3Bucket bucket, S3Credentials credentials) {
             case "PermanentRedirect", "AuthorizationHeaderMalformed" -> "correct highwater.remote.s3.region";
             case "RequestTimeTooSkewed" -> "correct this machine's clock";
             case "InvalidObjectState" -> "move the objects to a storage class that can be read at once";
-            default -> code.isEmpty() && refusal.statusCode() < 500 ? CHECK_ENDPOINT : "check the store";
+            default -> advice(refusal.statusCode(), !code.isEmpty());
+        };
+    }
+
+    /// The refusal of a large upload may have nothing but its status.
+    private String advice(int status, boolean hasCode) {
+        return switch (status) {
+            case 401 -> ifFixed("correct highwater.remote.s3.access.key.id and its secret");
+            case 413, 507 -> "check the store's free space and limits";
+            case 400, 403 -> hasCode ? "check the store" : "check the store's quota, and highwater.remote.s3.endpoint";
+            default -> hasCode || status >= 500 ? "check the store" : CHECK_ENDPOINT;
         };
     }
 

@@ -1,12 +1,12 @@
 package io.highwater.broker.server.store;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +14,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
@@ -35,8 +37,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class S3Store implements ObjectStore {
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(20);
 
-    /// Several times the largest manifest. Anything larger is not ours, and must not fill the heap.
-    private static final int MAX_SMALL_OBJECT_BYTES = 24 * 1024 * 1024;
+    private static final Pattern RANGE = Pattern.compile("bytes (\\d{1,18})-(\\d{1,18})/.+");
 
     /// Any other 404 is a missing bucket, or comes from a server that is not the store.
     private static final Predicate<S3Exception> MISSING =
@@ -72,13 +73,9 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public Optional<Stored> get(String key) {
-        return call(
-                MISSING,
-                transfer -> client.getObject(request(key).build(), (head, body) -> {
-                    var content = new ByteArrayOutputStream();
-                    copy(head, body, MAX_SMALL_OBJECT_BYTES, transfer.guard((piece, _) -> content.writeBytes(piece)));
-                    return new Stored(content.toByteArray(), version(head.eTag()));
-                }));
+        return call(MISSING, _ -> client.getObjectAsBytes(request(key).build()))
+                .map(found -> new Stored(
+                        found.asByteArrayUnsafe(), version(found.response().eTag())));
     }
 
     @Override
@@ -95,7 +92,7 @@ public final class S3Store implements ObjectStore {
     private ResponseTransformer<GetObjectResponse, Boolean> into(Sink sink, long position, int length) {
         return (head, body) -> {
             // HTTP allows a plain answer to a range that is the whole object.
-            boolean isRange = head.sdkHttpResponse().statusCode() == 206;
+            boolean isRange = head.sdkHttpResponse().statusCode() == S3HttpClient.PARTIAL_CONTENT;
             boolean isWhole = (isRange || position == 0) && copy(head, body, length, sink) == length;
             if (!isRange && !isWhole) {
                 throw unexpected("without the range that was asked for");
@@ -120,12 +117,20 @@ public final class S3Store implements ObjectStore {
                 sink.write(count == piece.length ? piece : Arrays.copyOf(piece, count), position);
             }
         } catch (IOException e) {
-            throw RetryableException.create("the answer broke off", e);
+            throw RetryableException.create(S3HttpClient.BROKE_OFF, e);
         }
-        if (head.contentLength() != null && position < head.contentLength()) {
-            throw RetryableException.create("the answer broke off");
+        if (position < announcedBytes(head, maxBytes)) {
+            throw RetryableException.create(S3HttpClient.BROKE_OFF);
         }
         return position;
+    }
+
+    /// An object counts as shorter than the range only if the store says so.
+    private static long announcedBytes(GetObjectResponse head, int askedBytes) {
+        Matcher range = RANGE.matcher(Objects.toString(head.contentRange(), ""));
+        return range.matches()
+                ? Long.parseLong(range.group(2)) - Long.parseLong(range.group(1)) + 1
+                : Objects.requireNonNullElse(head.contentLength(), (long) askedBytes);
     }
 
     @Override
@@ -216,7 +221,7 @@ public final class S3Store implements ObjectStore {
             }
             throw errors.explain(e);
         } catch (TimeoutException _) {
-            throw errors.noAnswer("silent for %s s".formatted(idleLimit.toSeconds()));
+            throw errors.silence(idleLimit, transfer.hasTraffic());
         } finally {
             transfers.remove(transfer);
         }

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class Transfer {
     static final int PIECE_BYTES = 64 * 1024;
 
+    private static final ScopedValue<Transfer> CURRENT = ScopedValue.newInstance();
+
     private volatile long movedNs = System.nanoTime();
+    private volatile boolean hasTraffic;
     private @Nullable Future<?> running;
 
     /// What has ended the call from outside the SDK.
@@ -63,10 +66,26 @@ final class Transfer {
 
     private synchronized <T> Future<T> start(Callable<T> call) {
         requireNoFailure();
-        var task = new FutureTask<>(call);
+        var task = new FutureTask<>(() -> ScopedValue.where(CURRENT, this).call(call::call));
         running = task;
         Thread.ofVirtual().name("s3").start(task);
         return task;
+    }
+
+    /// On the thread of the call.
+    static Transfer current() {
+        return CURRENT.get();
+    }
+
+    /// A request begins, or a part of its answer has come.
+    void reportTraffic() {
+        hasTraffic = true;
+        movedNs = System.nanoTime();
+    }
+
+    /// False while the call waits for credentials.
+    boolean hasTraffic() {
+        return hasTraffic;
     }
 
     /// Returns why the call has ended.

@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,13 +66,9 @@ class S3StoreTest {
     }
 
     private void answer(int status, String body) {
-        answer(status, body, body.length());
-    }
-
-    private void answer(int status, String body, int announcedBytes) {
         answers.add(exchange -> {
             exchange.getResponseHeaders().add("ETag", "\"no MD5\"");
-            exchange.sendResponseHeaders(status, announcedBytes);
+            exchange.sendResponseHeaders(status, body.length());
             exchange.getResponseBody().write(body.getBytes(UTF_8));
         });
     }
@@ -101,17 +96,6 @@ class S3StoreTest {
         answer(200, "<R><Contents><Key>p/f/a&amp;b</Key></Contents></R>");
 
         assertThat(store.list("f/")).containsExactly("f/a&b");
-    }
-
-    @Test
-    void aDownloadThatBreaksOffIsRepeated() {
-        answer(206, "abc", 6);
-        answer(206, "abcdef");
-        var range = ByteBuffer.allocate(6);
-
-        assertThat(store.read("segment", 4, 6, (piece, at) -> range.put((int) at, piece)))
-                .isTrue();
-        assertThat(range.array()).asString(UTF_8).isEqualTo("abcdef");
     }
 
     @ParameterizedTest

@@ -83,7 +83,11 @@ public final class PartitionReader {
             return ReadOutcome.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
         }
         if (offset == log.localStartOffset() && partition.tiering().hasColdRecords()) {
-            partition.tiering().remote().reached(offset);
+            try {
+                partition.tiering().remote().reached(offset);
+            } catch (DirectoryFaultException e) {
+                return ReadOutcome.failed(unreadable(e));
+            }
         }
         return read(offset, maxBytes, committedOnly ? stableOffset() : partition.highWatermark(), committedOnly);
     }

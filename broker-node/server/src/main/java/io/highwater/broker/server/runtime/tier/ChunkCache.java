@@ -83,6 +83,10 @@ final class ChunkCache {
             this.next = next;
             this.usedMs = nowMs;
         }
+
+        int aborted() {
+            return next.index().aborted().size();
+        }
     }
 
     /// @param capacity in bytes; one chunk fits in any case
@@ -138,7 +142,10 @@ final class ChunkCache {
 
     /// Whether a download that nobody waits for leaves enough to the others.
     synchronized boolean hasRoomAhead(int size, long nowMs) {
-        return size <= spareBytes(nowMs) / 2 && recent(nowMs).size() < MAX_CHUNKS / 2;
+        List<Slot> recent = recent(nowMs);
+        return size <= spareBytes(nowMs) / 2
+                && recent.size() < MAX_CHUNKS / 2
+                && recent.stream().mapToInt(Slot::aborted).sum() < MAX_ABORTED / 2;
     }
 
     private List<Slot> recent(long nowMs) {
@@ -205,7 +212,7 @@ final class ChunkCache {
             var slot = new Slot(place, chunk.share(), next, nowMs);
             byPlace.put(place, slot);
             inUse.addLast(slot);
-            count(1, chunk.blocks().sizeInBytes(), next.index().aborted().size());
+            count(1, chunk.blocks().sizeInBytes(), slot.aborted());
         }
     }
 
@@ -247,7 +254,7 @@ final class ChunkCache {
 
     private void evict(Slot slot) {
         byPlace.remove(slot.place);
-        count(-1, slot.chunk.blocks().sizeInBytes(), slot.next.index().aborted().size());
+        count(-1, slot.chunk.blocks().sizeInBytes(), slot.aborted());
         closer.execute(slot.chunk::close);
     }
 

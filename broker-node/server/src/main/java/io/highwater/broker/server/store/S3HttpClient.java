@@ -1,0 +1,104 @@
+package io.highwater.broker.server.store;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpResponse;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+
+/// The SDK's client on `HttpURLConnection`, for calls within a [Transfer]. That client leaves the socket of a failed
+/// request open, and takes an answer that breaks off for a short one, such as an empty listing. This one closes the
+/// socket, and fails so that the SDK asks again.
+final class S3HttpClient implements SdkHttpClient {
+    static final int PARTIAL_CONTENT = 206;
+    static final String BROKE_OFF = "the answer broke off";
+
+    /// Several times the largest manifest. Anything larger is not ours, and must not fill the heap.
+    private static final int MAX_BODY_BYTES = 24 * 1024 * 1024;
+
+    private final SdkHttpClient delegate = UrlConnectionHttpClient.create(S3HttpClient::open);
+
+    /// With the JVM's proxies and trust store, and without time limits.
+    private static HttpURLConnection open(URI uri) {
+        try {
+            return (HttpURLConnection) uri.toURL().openConnection();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        ExecutableHttpRequest prepared = delegate.prepareRequest(request);
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                Transfer.current().reportTraffic();
+                try {
+                    HttpExecuteResponse answer = prepared.call();
+                    Transfer.current().reportTraffic();
+                    return answer.httpResponse().statusCode() == PARTIAL_CONTENT
+                            ? answer
+                            : buffered(request.httpRequest().method(), answer);
+                } catch (IOException | RuntimeException e) {
+                    abort();
+                    throw e;
+                }
+            }
+
+            @Override
+            public void abort() {
+                prepared.abort();
+            }
+        };
+    }
+
+    private static HttpExecuteResponse buffered(SdkHttpMethod method, HttpExecuteResponse answer) throws IOException {
+        SdkHttpResponse head = answer.httpResponse();
+        if (answer.responseBody().isEmpty()) {
+            return answer;
+        }
+        byte[] body = readAll(answer.responseBody().get());
+        // Headers that break off lack the length, and have no body behind them.
+        int leastBytes = method == SdkHttpMethod.GET && head.isSuccessful() ? 1 : 0;
+        if (body.length
+                < head.firstMatchingHeader("Content-Length")
+                        .map(Long::parseLong)
+                        .orElse((long) leastBytes)) {
+            throw new IOException(BROKE_OFF);
+        }
+        return HttpExecuteResponse.builder()
+                .response(head)
+                .responseBody(AbortableInputStream.create(new ByteArrayInputStream(body)))
+                .build();
+    }
+
+    private static byte[] readAll(InputStream body) throws IOException {
+        var all = new ByteArrayOutputStream();
+        try (body) {
+            for (byte[] piece; (piece = body.readNBytes(Transfer.PIECE_BYTES)).length > 0; all.writeBytes(piece)) {
+                Transfer.current().reportTraffic();
+                if (all.size() > MAX_BODY_BYTES) {
+                    throw new StoreException(
+                            "an answer has more than %s bytes; %s".formatted(MAX_BODY_BYTES, S3Errors.CHECK_ENDPOINT));
+                }
+            }
+        }
+        return all.toByteArray();
+    }
+
+    @Override
+    public void close() {
+        delegate.close();
+    }
+}
