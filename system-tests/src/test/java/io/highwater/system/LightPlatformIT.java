@@ -9,12 +9,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// One data directory with `up --light`, a service that its user starts, a real Zipkin, and then without `--light`.
+/// One data directory with `up --light --tiered`, a service that its user starts, a real Zipkin, and then without both.
 @Tag("full")
 class LightPlatformIT {
     private static final int PORT_OFFSET = 4_000;
@@ -23,13 +24,19 @@ class LightPlatformIT {
     private final Path folder = Platform.emptyFolder("light");
 
     @Test
-    void anOrderIsOneTraceAndOutlivesTheCommonJvm() throws IOException, InterruptedException {
+    void anOrderIsOneTraceAndOutlivesTheCommonJvm() throws IOException, InterruptedException, ExecutionException {
         try (var zipkin = new Zipkin(folder.resolve("zipkin.log"));
                 var platform = Platform.stopped(folder.resolve("platform"), PORT_OFFSET, zipkin.environment())) {
             zipkin.awaitStart();
             assertThat(platform.up(
-                            "--light", "--without", Ports.PAYMENT, "--secure", "--brokers=1", "--no-class-archives"))
-                    .contains("payment-service is left out");
+                            "--light",
+                            "--tiered",
+                            "--without",
+                            Ports.PAYMENT,
+                            "--secure",
+                            "--brokers=1",
+                            "--no-class-archives"))
+                    .contains("payment-service is left out", "orders_events is kept for ever");
             assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
                             .output())
                     .contains("started without payment-service");
@@ -60,6 +67,12 @@ class LightPlatformIT {
                 payments.destroyForcibly().waitFor();
             }
 
+            var history = new TieredEvents(platform);
+            List<String> events = history.of(first);
+            history.moveToTheStore();
+            assertThat(platform.runner(PATIENCE, "rebuild").output()).contains("answers from now on");
+            new Insights(platform).assertAgreeWithTheOrderDatabase();
+
             String second = shop.place("bob", "book", 1);
             killInTheConsole(platform);
             platform.runner(PATIENCE, "down");
@@ -72,6 +85,7 @@ class LightPlatformIT {
                     String.join(",", Ports.CONSOLE, Ports.INSIGHTS, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER));
             assertThat(platform.directory().processes()).contains(Ports.ORDER).doesNotContain(Arrangement.HOST);
             assertThat(shop.client().order(first)).isEqualTo(shipped);
+            assertThat(history.of(first)).isNotEmpty().isEqualTo(events);
             // Its saga may have given up meanwhile.
             shop.awaitStatus(second, "SHIPPED|REJECTED");
         }
