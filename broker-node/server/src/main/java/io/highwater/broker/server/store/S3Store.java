@@ -143,6 +143,8 @@ public final class S3Store implements ObjectStore {
         var condition = version.equals(ABSENT)
                 ? PutObjectRequest.builder().ifNoneMatch("*")
                 : PutObjectRequest.builder().ifMatch(version);
+        // MinIO closes the connection after a 412 without saying so, and a later write would take it from the pool.
+        condition.overrideConfiguration(request -> request.putHeader("Connection", "close"));
         return put(key, Content.of(content), condition, MISSING.or(refusal -> refusal.statusCode() == 412))
                 .map(written -> version(written.eTag()));
     }

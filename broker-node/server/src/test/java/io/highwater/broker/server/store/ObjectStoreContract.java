@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -79,6 +80,16 @@ abstract class ObjectStoreContract {
                     .toList();
             assertThat(threads.invokeAll(writes).stream().flatMap(write -> write.resultNow().stream()))
                     .containsExactly(store.get("a/manifest").orElseThrow().version());
+        }
+    }
+
+    @Test
+    void refusedWritesDoNotMakeOthersFail() throws InterruptedException {
+        assertThat(replace(ObjectStore.ABSENT, "first")).isPresent();
+        Callable<Optional<String>> late = () -> replace(ObjectStore.ABSENT, "late");
+        try (var threads = Executors.newFixedThreadPool(8)) {
+            assertThat(threads.invokeAll(Collections.nCopies(200, late)))
+                    .allSatisfy(write -> assertThat(write.get()).isEmpty());
         }
     }
 
