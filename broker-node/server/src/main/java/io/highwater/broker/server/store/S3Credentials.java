@@ -14,7 +14,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 /// What signs the requests to S3. Thread-safety: any thread.
 public final class S3Credentials implements AwsCredentialsProvider, AutoCloseable {
-    /// How the providers of the chain say that nobody has set them up.
+    /// Matches the failure of a provider that is not configured.
     private static final Pattern UNUSED =
             Pattern.compile("must be specified|must be set|contained no credentials|variables are set");
 

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: any thread. Times are by the monotonic clock.
 final class ChunkCache {
-    /// So that the reader who has waited for a chunk gets it.
+    /// A chunk stays at least until the fetch that has waited for it is answered.
     private static final long PROTECTED_MS = 3_000;
 
     /// Between two displacements for readers that were displaced themselves, for each MiB or part of one.
@@ -140,7 +140,7 @@ final class ChunkCache {
                         .sum();
     }
 
-    /// Whether a download that nobody waits for leaves enough to the others.
+    /// Whether a download ahead of its reader leaves enough room for those that fetches wait for.
     synchronized boolean hasRoomAhead(int size, long nowMs) {
         List<Slot> recent = recent(nowMs);
         return size <= spareBytes(nowMs) / 2
