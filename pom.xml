@@ -107,8 +107,8 @@
          Each one that loads Mockito's agent would print a warning about class sharing. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <test.jvm.arguments>${jvm.pages} -Xlog:pagesize=off -XX:-PrintWarnings -XX:+UseSerialGC -Xmx512m -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.aws.arguments}</test.jvm.arguments>
-    <!-- Whatever a test leaves unset, the AWS SDK asks neither an instance's metadata nor one of Amazon's hosts. -->
-    <test.aws.arguments>-Daws.disableEc2Metadata=true -Daws.region=us-east-1 -Daws.endpointUrlS3=http://127.0.0.1:9 -Daws.endpointUrlSts=http://127.0.0.1:9</test.aws.arguments>
+    <!-- Set by the modules that use the AWS SDK, so that the tests of other projects keep their own AWS. -->
+    <test.aws.arguments/>
     <!-- Tests that hang fail their module after this time. 0 is no limit. -->
     <test.module.seconds>1800</test.module.seconds>
     <!-- Tests with the tag full run only in the full tier, or by name. Not Surefire's property excludedGroups,

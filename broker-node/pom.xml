@@ -26,6 +26,8 @@
   </modules>
 
   <properties>
+    <!-- Whatever a test leaves unset, the AWS SDK asks neither an instance's metadata nor one of Amazon's hosts. -->
+    <test.aws.arguments>-Daws.disableEc2Metadata=true -Daws.region=us-east-1 -Daws.endpointUrlS3=http://127.0.0.1:9 -Daws.endpointUrlSts=http://127.0.0.1:9</test.aws.arguments>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
