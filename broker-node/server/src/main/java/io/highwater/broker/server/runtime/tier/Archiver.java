@@ -290,7 +290,10 @@ final class Archiver {
     }
 
     private CompletionStage<Void> republish(Term now, TierStep.Republish step) {
-        return call(shared.catalogue(), 0, () -> step.uploads().stream().allMatch(remote::exists))
+        return call(
+                        shared.catalogue(),
+                        0,
+                        () -> step.uploads().stream().map(remote::key).allMatch(remote::exists))
                 .thenCompose(areThere -> {
                     if (areThere && now.equals(term)) {
                         return publish(now, step.manifest());

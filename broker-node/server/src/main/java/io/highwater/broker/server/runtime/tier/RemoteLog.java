@@ -75,9 +75,11 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         return segment;
     }
 
-    /// Whether its records are there, which were written last.
-    boolean exists(RemoteSegment segment) {
-        return store.read(key(segment) + SegmentNames.LOG, segment.sizeInBytes() - 1, 1, (_, _) -> {});
+    /// Whether a segment's records are there, which are written last.
+    ///
+    /// @param key as [#key]
+    boolean exists(String key) {
+        return store.read(key + SegmentNames.LOG, 0, 1, (_, _) -> {});
     }
 
     /// Whether the segment has this batch. It costs a few bytes for the last batch, and a block for any other.

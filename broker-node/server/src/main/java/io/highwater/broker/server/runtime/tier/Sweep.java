@@ -4,7 +4,6 @@ import io.highwater.broker.core.tier.Manifest;
 import io.highwater.broker.core.tier.RemoteSegment;
 import io.highwater.broker.core.tier.SweepResult;
 import io.highwater.broker.core.tier.TieredLog;
-import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +98,7 @@ final class Sweep {
     private boolean isGarbage(Name name) {
         Optional<RemoteSegment> segment = remote.index(name.key).map(index -> segment(name, index));
         long lastOffset = segment.map(known -> known.endOffset() - 1).orElse(name.baseOffset);
-        if (lastOffset < deletedBefore || !remote.store().read(name.key + SegmentNames.LOG, 0, 1, (_, _) -> {})) {
+        if (lastOffset < deletedBefore || !remote.exists(name.key)) {
             return true;
         }
         try {
