@@ -10,7 +10,6 @@ import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,22 +128,12 @@ class S3NodeIT {
                 var _ = new RunningBroker(directory, withKeys(aws.endpoint()));
                 var topic = new TieredTopic(address, "events").create(1)) {
             var refusals = new AtomicInteger(3);
-            aws.setRule(request -> {
-                if (!request.method().equals("PUT")) {
-                    return Optional.empty();
-                }
-                if (request.key().endsWith("/manifest")
-                        && !aws.writes(".log").isEmpty()
-                        && refusals.getAndDecrement() > 0) {
-                    return Optional.of(FakeAws.Answer.error(403, "AccessDenied"));
-                }
-                // As Cloudflare R2, which takes one write a second to a key.
-                Instant secondAgo = request.time().minusSeconds(1);
-                return aws.writes(request.key()).stream()
-                        .filter(earlier -> earlier.time().isAfter(secondAgo))
-                        .findAny()
-                        .map(_ -> FakeAws.Answer.error(429, "TooManyRequests"));
-            });
+            aws.setRule(request -> request.method().equals("PUT")
+                            && request.key().endsWith("/manifest")
+                            && !aws.writes(".log").isEmpty()
+                            && refusals.getAndDecrement() > 0
+                    ? Optional.of(FakeAws.Answer.error(403, "AccessDenied"))
+                    : Optional.empty());
             topic.write(50);
             topic.tier();
 

@@ -139,26 +139,42 @@ class TieredStorageIT {
     @Tag("full")
     void aShareGroupFindsItsStartAndItsRecordsInTheStore() throws Exception {
         abort250AndCommit10();
+        assertThat(readAsShareGroup(259, Map.of())).isEqualTo(numbers(250, 260));
+    }
+
+    /// Two fetches that wait take longer than a read is given.
+    @Test
+    @Tag("full")
+    void aShareFetchDoesNotWaitForItsLeastBytesWhileMoreIsThere() throws Exception {
+        topic.write(450);
+        topic.tier();
+        assertThat(readAsShareGroup(200, Map.of("fetch.min.bytes", 20_000_000, "fetch.max.wait.ms", 30_000)))
+                .containsAll(numbers(0, 200));
+    }
+
+    private List<Integer> readAsShareGroup(int lastKey, Map<String, Object> fetchSettings) throws Exception {
+        String group = topic.partition.topic();
         var settings = Stream.of(
                 new ConfigEntry("share.auto.offset.reset", "by_duration:PT1H"),
                 new ConfigEntry("share.isolation.level", "read_committed"));
         topic.admin
                 .incrementalAlterConfigs(Map.of(
-                        new ConfigResource(ConfigResource.Type.GROUP, "workers"),
+                        new ConfigResource(ConfigResource.Type.GROUP, group),
                         settings.map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
                                 .toList()))
                 .all()
                 .get();
+        var client = topic.client(fetchSettings);
+        client.put("group.id", group);
         var keys = new ArrayList<Integer>();
-        try (var consumer = new KafkaShareConsumer<>(
-                topic.client(Map.of("group.id", "workers")), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaShareConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(topic.partition.topic()));
             soon().pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> keys.add(Integer.valueOf(record.key())));
-                return keys.contains(259);
+                return keys.contains(lastKey);
             });
         }
-        assertThat(keys).isEqualTo(numbers(250, 260));
+        return keys;
     }
 
     @Test

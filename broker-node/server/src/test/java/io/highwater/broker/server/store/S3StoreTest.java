@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +97,18 @@ class S3StoreTest {
         answer(200, "<R><Contents><Key>p/f/a&amp;b</Key></Contents></R>");
 
         assertThat(store.list("f/")).containsExactly("f/a&b");
+    }
+
+    /// As Cloudflare R2 demands between two writes to a key.
+    @Test
+    @Tag("full")
+    void aThrottledWriteIsRepeatedAfterASecondAtTheEarliest() {
+        refuse(429, "TooManyRequests", "");
+        answer(200, "");
+        long beginNs = System.nanoTime();
+
+        assertThat(store.replace("manifest", ObjectStore.ABSENT, new byte[1])).isPresent();
+        assertThat(Duration.ofNanos(System.nanoTime() - beginNs)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
     }
 
     @ParameterizedTest
