@@ -135,7 +135,7 @@
       -->log/CompactionSimulationTest|log/KafkaToolsIT|log/LogCrashSimulationTest|matrix/Recording|<!--
       -->net/ConnectionTest|oracle/MessageClasses|oracle/RandomMessage|orchestrator/SharedDatabaseIT|<!--
       -->orchestrator/TwoInstancesIT|order/OrderStreamIT|partition/AppendWaitersTest|partition/PartitionRolesTest|<!--
-      -->platform/ComposeFileTest|raft/SafetyCheck|relay/ManagedClusterPolicy|replication/SimulatedPartition|<!--
+      -->launch/ComposeFileTest|raft/SafetyCheck|relay/ManagedClusterPolicy|replication/SimulatedPartition|<!--
       -->security/SecuredClusterIT|server/AdminIT|server/CompactionIT|server/ConfigAdminIT|server/ConsumerGroupsIT|<!--
       -->server/EveryVersionIT|server/FetchSizesIT|server/FirstBatchIT|server/GroupsIT|server/HostileRequestsIT|<!--
       -->server/KafkaMetricsIT|server/LogDirectoriesIT|server/OffsetAdminIT|server/ProducerConsumerIT|<!--

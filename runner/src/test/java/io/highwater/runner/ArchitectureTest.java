@@ -2,7 +2,6 @@ package io.highwater.runner;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -24,19 +23,22 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.highwater.runner");
 
-    /// Below all packages, but programs know them by their names in `platform`.
-    private static final DescribedPredicate<JavaClass> BASE = nameMatching(
-                    ".*[.]platform[.](Instance|PlatformException|Ports|SharedSettings)")
-            .forSubtype();
+    /// Below all packages.
+    private static final DescribedPredicate<JavaClass> BASE =
+            resideInAnyPackage(ROOT + "topology").or(JavaClass.Predicates.equivalentTo(PlatformException.class));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        chaos     | demo log platform reconcile reconcile.rules
-        reconcile | demo platform reconcile.rules
-        load      | demo platform
-        demo      | platform
-        move      | platform
-        platform  | log postgres program redis secure
+        chaos     | demo directory launch log reconcile reconcile.rules supervision
+        reconcile | demo directory reconcile.rules
+        load      | demo directory output supervision
+        demo      | directory
+        move      | directory launch platform
+        platform  | directory launch output postgres secure supervision
+        supervision | directory launch output
+        output    | directory launch log
+        launch    | directory postgres program redis secure
+        directory | secure
         reconcile.rules | ''
         log       | ''
         postgres  | ''
@@ -68,11 +70,7 @@ class ArchitectureTest {
 
     @Test
     void packagesHaveNoCycles() {
-        slices().matching(ROOT + "(*)..")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), BASE)
-                .check(RUNNER);
+        slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(RUNNER);
     }
 
     @Test

@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.files.PropertiesFile;
 import io.highwater.kafka.AccessSettings;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Tokens;
+import io.highwater.runner.topology.Ports;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;

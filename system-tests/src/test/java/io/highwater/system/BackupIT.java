@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.kafka.Backlog;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.reconcile.Reconcile;
+import io.highwater.runner.topology.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

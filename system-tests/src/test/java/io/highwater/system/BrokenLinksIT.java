@@ -4,8 +4,8 @@ import static io.highwater.contracts.Topics.PAYMENT_COMMANDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.Signals;
+import io.highwater.runner.supervision.Signals;
+import io.highwater.runner.topology.Ports;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.directory.Addresses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

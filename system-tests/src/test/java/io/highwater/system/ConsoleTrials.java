@@ -3,8 +3,8 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

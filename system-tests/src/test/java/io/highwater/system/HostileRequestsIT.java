@@ -3,9 +3,9 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,7 +3,7 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Memory;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.Signals;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.output.Memory;
+import io.highwater.runner.supervision.Signals;
+import io.highwater.runner.topology.Ports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

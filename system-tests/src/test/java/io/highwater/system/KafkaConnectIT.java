@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,8 +3,8 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Arrangement;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.highwater.system;
 
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.demo.Persistence;
 import io.highwater.runner.demo.ShopClient;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.directory.Addresses;
 import java.time.Duration;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;

@@ -1,7 +1,7 @@
 package io.highwater.system;
 
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,12 +1,13 @@
 package io.highwater.runner.chaos;
 
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.demo.ShopClient;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Arrangement;
-import io.highwater.runner.platform.Instance;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.LeftOut;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public final class Chaos {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));
         }
-        directory.arrangement().requireJoined(directory.ports(), Set.of(Ports.CONSOLE));
+        LeftOut.requireJoined(directory, Set.of(Ports.CONSOLE));
         out.printf(
                 "%s orders a second; '--seconds %s --seed %s' does the same to the same processes again: %s%n",
                 perSecond, duration.toSeconds(), seed, String.join(", ", processes));

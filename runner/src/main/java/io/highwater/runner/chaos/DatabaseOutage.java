@@ -1,12 +1,12 @@
 package io.highwater.runner.chaos;
 
+import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.log.LineParser;
 import io.highwater.runner.log.Tail;
-import io.highwater.runner.platform.Arrangement;
-import io.highwater.runner.platform.Holds;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
-import io.highwater.runner.platform.Signals;
+import io.highwater.runner.supervision.Signals;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.highwater.runner.chaos;
 
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.chaos.Customers.Placed;
 import io.highwater.runner.demo.ShopClient;
-import io.highwater.runner.platform.PlatformException;
 import io.highwater.runner.reconcile.Comparison;
 import java.time.Duration;
 import java.time.Instant;

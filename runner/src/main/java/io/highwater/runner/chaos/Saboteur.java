@@ -1,8 +1,8 @@
 package io.highwater.runner.chaos;
 
 import io.highwater.runner.chaos.Disturbance.Kind;
-import io.highwater.runner.platform.RunDirectory;
-import io.highwater.runner.platform.Signals;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.supervision.Signals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

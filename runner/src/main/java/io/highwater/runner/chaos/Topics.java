@@ -3,7 +3,7 @@ package io.highwater.runner.chaos;
 import static io.highwater.contracts.Topics.ORDERS_EVENTS;
 
 import io.highwater.kafka.Backlog;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.highwater.runner.command;
 
+import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.platform.Platform;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
 import io.highwater.runner.rebalance.FairShare;
+import io.highwater.runner.topology.Ports;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.platform.GivenCluster;
-import io.highwater.runner.platform.PlatformException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

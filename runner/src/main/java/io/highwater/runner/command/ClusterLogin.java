@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
 import io.highwater.kafka.AccessSettings;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.util.Map;
 
 /// How to log in to a Kafka cluster.

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

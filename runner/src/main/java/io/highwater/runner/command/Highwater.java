@@ -1,8 +1,8 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Installation;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.Installation;
+import io.highwater.runner.topology.Ports;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

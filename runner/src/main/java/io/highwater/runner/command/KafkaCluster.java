@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.RunDirectory;
 
 /// Which Kafka cluster a platform uses.
 final class KafkaCluster {

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Logs;
+import io.highwater.runner.output.Logs;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.reconcile.Reconcile;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.highwater.runner.command;
 
 import io.highwater.contracts.Topics;
-import io.highwater.runner.platform.Ports;
 import io.highwater.runner.redrive.Redrive;
+import io.highwater.runner.topology.Ports;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -1,9 +1,9 @@
 package io.highwater.runner.command;
 
 import io.highwater.contracts.Topics;
-import io.highwater.runner.platform.Instance;
-import io.highwater.runner.platform.Ports;
 import io.highwater.runner.platform.Scaling;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

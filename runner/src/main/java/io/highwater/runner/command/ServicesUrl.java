@@ -1,8 +1,9 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.launch.LeftOut;
 import io.highwater.runner.secure.Tokens;
+import io.highwater.runner.topology.Ports;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -32,7 +33,7 @@ final class ServicesUrl {
     void requireJoined(Highwater highwater) {
         var directory = highwater.directory();
         if (!isGiven(highwater) && directory.runner().isPresent()) {
-            directory.arrangement().requireJoined(directory.ports(), Set.of(Ports.CONSOLE, Ports.INSIGHTS));
+            LeftOut.requireJoined(directory, Set.of(Ports.CONSOLE, Ports.INSIGHTS));
         }
     }
 

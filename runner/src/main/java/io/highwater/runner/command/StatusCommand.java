@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Status;
+import io.highwater.runner.output.Status;
 import picocli.CommandLine.Command;
 
 @Command(

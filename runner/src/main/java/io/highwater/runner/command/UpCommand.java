@@ -1,11 +1,11 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Arrangement;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.TieredHistory;
 import io.highwater.runner.platform.Platform;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
-import io.highwater.runner.platform.TieredHistory;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.platform.Instance;
+import io.highwater.runner.topology.Instance;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

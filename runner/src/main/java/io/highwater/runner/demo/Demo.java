@@ -1,6 +1,6 @@
 package io.highwater.runner.demo;
 
-import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.directory.Addresses;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.highwater.runner.demo;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 
 /// Admission control has refused an order, and nothing was stored.
 public final class OverloadException extends PlatformException {

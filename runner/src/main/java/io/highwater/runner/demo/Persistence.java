@@ -1,6 +1,6 @@
 package io.highwater.runner.demo;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;

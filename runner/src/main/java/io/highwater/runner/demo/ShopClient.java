@@ -1,8 +1,8 @@
 package io.highwater.runner.demo;
 
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

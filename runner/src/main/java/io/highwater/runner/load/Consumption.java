@@ -1,8 +1,8 @@
 package io.highwater.runner.load;
 
-import io.highwater.runner.platform.Memory;
-import io.highwater.runner.platform.ProcessorTime;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.output.Memory;
+import io.highwater.runner.supervision.ProcessorTime;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.highwater.runner.load;
 
-import io.highwater.runner.platform.Instance;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

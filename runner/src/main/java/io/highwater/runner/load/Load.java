@@ -2,8 +2,8 @@ package io.highwater.runner.load;
 
 import io.highwater.runner.demo.DemoException;
 import io.highwater.runner.demo.ShopClient;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.directory.RunDirectory;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Collection;

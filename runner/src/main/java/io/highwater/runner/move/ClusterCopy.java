@@ -1,7 +1,7 @@
 package io.highwater.runner.move;
 
 import io.highwater.kafka.Complaint;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

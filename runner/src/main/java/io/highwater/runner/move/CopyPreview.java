@@ -1,6 +1,6 @@
 package io.highwater.runner.move;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.highwater.runner.move;
 
 import io.highwater.kafka.AccessSettings;
-import io.highwater.runner.platform.Arrangement;
-import io.highwater.runner.platform.Installation;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.Installation;
 import io.highwater.runner.platform.LoneBrokers;
 import io.highwater.runner.platform.Platform;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;

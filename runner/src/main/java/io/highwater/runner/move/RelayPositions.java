@@ -1,8 +1,8 @@
 package io.highwater.runner.move;
 
 import io.highwater.files.FileFault;
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

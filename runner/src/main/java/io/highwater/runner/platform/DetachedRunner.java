@@ -1,5 +1,12 @@
 package io.highwater.runner.platform;
 
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.directory.StartReport;
+import io.highwater.runner.launch.Installation;
+import io.highwater.runner.output.Logs;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

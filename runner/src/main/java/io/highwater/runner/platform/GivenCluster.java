@@ -2,6 +2,7 @@ package io.highwater.runner.platform;
 
 import io.highwater.kafka.AccessSettings;
 import io.highwater.kafka.ClusterProbe;
+import io.highwater.runner.PlatformException;
 import java.util.Map;
 
 /// An external Kafka cluster, checked before anything is started on it.

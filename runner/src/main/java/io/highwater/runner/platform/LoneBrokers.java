@@ -1,5 +1,11 @@
 package io.highwater.runner.platform;
 
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.Installation;
+import io.highwater.runner.launch.ProcessSpec;
+import io.highwater.runner.launch.Processes;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

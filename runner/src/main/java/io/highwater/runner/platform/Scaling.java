@@ -1,6 +1,15 @@
 package io.highwater.runner.platform;
 
 import io.highwater.files.FileFault;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.directory.StartReport;
+import io.highwater.runner.launch.Applications;
+import io.highwater.runner.launch.Health;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;

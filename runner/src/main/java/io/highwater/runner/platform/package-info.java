@@ -1,4 +1,4 @@
-/// The processes of the platform: what they are, how they are started, watched and stopped.
+/// Operations on a whole platform: start, scale and stop.
 @NullMarked
 package io.highwater.runner.platform;
 

@@ -1,6 +1,6 @@
 package io.highwater.runner.postgres;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;

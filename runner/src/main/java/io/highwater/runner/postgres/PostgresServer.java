@@ -2,7 +2,7 @@ package io.highwater.runner.postgres;
 
 import io.highwater.files.FileFault;
 import io.highwater.postgres.LocalPostgres;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

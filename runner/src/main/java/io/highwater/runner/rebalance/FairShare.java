@@ -1,6 +1,6 @@
 package io.highwater.runner.rebalance;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

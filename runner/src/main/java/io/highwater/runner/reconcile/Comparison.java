@@ -5,7 +5,7 @@ import io.highwater.ledger.Entry;
 import io.highwater.ledger.LedgerPage;
 import io.highwater.ledger.LedgerType;
 import io.highwater.ledger.SagaEntry;
-import io.highwater.runner.platform.Addresses;
+import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.reconcile.rules.Evidence;
 import io.highwater.runner.reconcile.rules.Finding;
 import io.highwater.runner.reconcile.rules.Rules;

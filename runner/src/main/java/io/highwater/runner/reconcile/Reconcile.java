@@ -2,8 +2,8 @@ package io.highwater.runner.reconcile;
 
 import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LedgerType;
-import io.highwater.runner.platform.Addresses;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.Addresses;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

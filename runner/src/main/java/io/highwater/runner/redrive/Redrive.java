@@ -4,7 +4,7 @@ import io.highwater.kafka.AuditTopic;
 import io.highwater.kafka.Scan;
 import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.kafka.redrive.DeadLetterTopics;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;

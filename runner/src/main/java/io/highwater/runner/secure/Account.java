@@ -2,7 +2,7 @@ package io.highwater.runner.secure;
 
 import io.highwater.contracts.Topics;
 import io.highwater.kafka.redrive.DeadLetterTopics;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.topology.Ports;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

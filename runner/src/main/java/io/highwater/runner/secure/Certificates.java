@@ -2,7 +2,7 @@ package io.highwater.runner.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.highwater.runner.secure;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -2,8 +2,8 @@ package io.highwater.runner.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.runner.platform.PlatformException;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.topology.Ports;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.highwater.runner.secure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.kafka.AccessSettings;
-import io.highwater.runner.platform.Ports;
+import io.highwater.runner.topology.Ports;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.highwater.runner.secure;
 import io.highwater.files.FileFault;
 import io.highwater.files.PropertiesFile;
 import io.highwater.files.TextFile;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

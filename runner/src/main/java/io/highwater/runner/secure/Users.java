@@ -1,7 +1,7 @@
 package io.highwater.runner.secure;
 
 import io.highwater.kafka.Complaint;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.KubernetesApi;
 import io.highwater.runner.secure.KubernetesSecrets;
 import io.highwater.runner.secure.Secrets;

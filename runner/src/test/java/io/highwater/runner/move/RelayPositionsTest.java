@@ -2,7 +2,7 @@ package io.highwater.runner.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.runner.platform.RunDirectory;
+import io.highwater.runner.directory.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

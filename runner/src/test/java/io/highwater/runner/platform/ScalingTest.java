@@ -3,6 +3,14 @@ package io.highwater.runner.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.directory.StartReport;
+import io.highwater.runner.launch.Installation;
+import io.highwater.runner.launch.ProcessSpec;
+import io.highwater.runner.launch.Processes;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

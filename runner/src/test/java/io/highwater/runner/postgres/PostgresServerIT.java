@@ -3,8 +3,8 @@ package io.highwater.runner.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.platform.Ports;
-import io.highwater.runner.platform.Signals;
+import io.highwater.runner.supervision.Signals;
+import io.highwater.runner.topology.Ports;
 import io.highwater.testing.ports.ReservedPorts;
 import java.nio.file.Path;
 import java.sql.DriverManager;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
-import io.highwater.runner.platform.PlatformException;
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.redrive.Redrive.Wish;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,0 +1,248 @@
+package io.highwater.runner.launch;
+
+import io.highwater.runner.directory.Addresses;
+import io.highwater.runner.launch.ProcessSpec.Kind;
+import io.highwater.runner.secure.ProcessSettings;
+import io.highwater.runner.secure.Secrets;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.SharedSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// How the platform's applications run: each in a JVM of its own, or all in one.
+public final class Applications {
+    public static final String HEALTH = "/actuator/health";
+    private static final String PORT = "SERVER_PORT";
+    private static final String RUN_DIRECTORY = "HIGHWATER_CONSOLE_RUN_DIRECTORY";
+    private static final String RELAY_MEMORY = "HIGHWATER_RELAY_ENGINE_MEMORY";
+
+    /// What a person opens.
+    private static final Map<String, String> PAGES = Map.of(
+            Ports.ORDER, "/orders?userId=alice",
+            Ports.INVENTORY, "/stock",
+            Ports.PAYMENT, "/customers/alice/credit",
+            Ports.SAGA, "/sagas",
+            Ports.NOTIFICATION, "/notifications?userId=alice",
+            Ports.DEAD_LETTER_WORKER, HEALTH,
+            Ports.RELAY, "/actuator/relay",
+            Ports.INSIGHTS, "/insights");
+
+    private static final Map<String, String> DATABASES = Map.of(
+            Ports.ORDER,
+            "orders",
+            Ports.SAGA,
+            "sagas",
+            Ports.INVENTORY,
+            "inventory",
+            Ports.PAYMENT,
+            "payments",
+            Ports.NOTIFICATION,
+            "notifications");
+
+    private final Installation installation;
+    private final Ports ports;
+    private final SharedSettings settings;
+    private final Secrets secrets;
+    private final Launcher launcher;
+    private final JavaCommand java;
+
+    Applications(Installation installation, Ports ports, SharedSettings settings) {
+        this.installation = installation;
+        this.ports = ports;
+        this.settings = settings;
+        this.secrets = installation.directory().secrets();
+        this.launcher = new Launcher(installation);
+        this.java = new JavaCommand(installation, settings);
+    }
+
+    /// The name of an application's module and jar.
+    static String programOf(String name) {
+        return name.equals(Ports.DEAD_LETTER_WORKER) ? Ports.NOTIFICATION : name;
+    }
+
+    /// The database whose outbox an application creates.
+    public static Optional<String> databaseOf(String name) {
+        return Optional.ofNullable(DATABASES.get(name));
+    }
+
+    List<ProcessSpec> processes(Arrangement arrangement) {
+        var processes = new ArrayList<ProcessSpec>();
+        if (!arrangement.hosted().isEmpty()) {
+            processes.add(together(arrangement.hosted()));
+        }
+        for (String name : Arrangement.APPLICATIONS) {
+            if (arrangement.without().contains(name)) {
+                processes.add(leftOut(alone(name)));
+            } else if (!arrangement.light() && !arrangement.instancesOf(name).isEmpty()) {
+                processes.add(alone(name));
+            }
+            arrangement.instancesOf(name).stream().skip(1).map(this::alone).forEach(processes::add);
+        }
+        return processes;
+    }
+
+    /// Never in the common JVM: it is no Spring application, and runs any connector.
+    ProcessSpec connectWorker() {
+        int port = ports.of(Ports.CONNECT);
+        Map<String, String> environment = environment(Instance.named(Ports.CONNECT));
+        // Its REST API runs any connector, so other machines never reach it.
+        environment.put("SERVER_ADDRESS", "127.0.0.1");
+        environment.put(
+                "HIGHWATER_CONNECT_DATA_DIRECTORY",
+                installation.directory().root().resolve("connect").toString());
+        environment.put(
+                "HIGHWATER_CONNECT_SECRETS",
+                secrets.folder().resolve(Ports.CONNECT).toString());
+        return new ProcessSpec(
+                Ports.CONNECT,
+                Kind.SERVICE,
+                () -> {
+                    var command = java.tuned("service", Ports.CONNECT);
+                    command.addAll(launcher.arguments(Ports.CONNECT));
+                    return command;
+                },
+                environment,
+                Health.http(port, "/health"),
+                "http://localhost:" + port + "/connectors?expand=status");
+    }
+
+    private ProcessSpec alone(String name) {
+        return alone(Instance.named(name));
+    }
+
+    private ProcessSpec alone(Instance instance) {
+        String name = instance.service();
+        int port = ports.of(instance.name());
+        // Only one may write the list of classes for the archive.
+        var classes = instance.isFirst() ? launcher : new Launcher(installation.withClassArchives(false));
+        boolean isConsole = name.equals(Ports.CONSOLE);
+        return new ProcessSpec(
+                instance.name(),
+                Kind.SERVICE,
+                () -> {
+                    // The console has little work, and huge pages and C2 take memory.
+                    var command = isConsole ? java.plain(name, name) : java.tuned("service", name);
+                    command.add(temporaryFolder());
+                    command.addAll(classes.arguments(programOf(name)));
+                    command.addAll(arguments(name));
+                    return command;
+                },
+                isConsole ? consoleEnvironment(instance) : environment(instance),
+                Health.http(port, HEALTH),
+                "http://localhost:" + port + PAGES.getOrDefault(name, ""));
+    }
+
+    /// With all of its settings as variables, which hold in any working directory.
+    private ProcessSpec leftOut(ProcessSpec application) {
+        String name = application.name();
+        var environment = new HashMap<>(application.environment());
+        environment.replace(
+                RUN_DIRECTORY, installation.directory().folder("run").toString());
+        secrets.file(ProcessSettings.of(name))
+                .ifPresent(file -> environment.put("SPRING_CONFIG_ADDITIONALLOCATION", "file:" + file));
+        if (name.equals(Ports.DEAD_LETTER_WORKER)) {
+            environment.put("HIGHWATER_NOTIFICATION_MODE", "dead-letter-worker");
+        }
+        return new ProcessSpec(
+                name,
+                Kind.LEFT_OUT,
+                List::of,
+                environment,
+                application.health(),
+                application.url() + " (not started here)");
+    }
+
+    private ProcessSpec together(List<String> names) {
+        List<ProcessSpec> hosted = names.stream().map(this::alone).toList();
+        var environment = new HashMap<String, String>();
+        hosted.forEach(application -> environment.putAll(application.environment()));
+        environment.remove(PORT);
+        // The relay sizes its queues by the heap, which is not its own here. It takes this much as a process.
+        environment.put(RELAY_MEMORY, System.getenv().getOrDefault(RELAY_MEMORY, "4MB"));
+        return new ProcessSpec(
+                Arrangement.HOST,
+                Kind.SERVICE,
+                () -> hostCommand(names),
+                environment,
+                Health.ofAll(hosted),
+                "one JVM for the next %s".formatted(names.size()),
+                hosted);
+    }
+
+    private List<String> hostCommand(List<String> names) {
+        var command = java.tuned(Arrangement.HOST, Arrangement.HOST);
+        command.add(temporaryFolder());
+        command.addAll(launcher.arguments(Arrangement.HOST));
+        for (String name : names) {
+            command.add(launcher.jar(programOf(name)).toString());
+            command.add(installation.directory().log(name).toString());
+            command.add("--server.port=" + ports.of(name));
+            command.addAll(arguments(name));
+        }
+        return command;
+    }
+
+    /// A service that is killed leaves its temporary files behind: in here they go with the data.
+    private String temporaryFolder() {
+        return "-Djava.io.tmpdir=" + installation.directory().folder("tmp");
+    }
+
+    private List<String> arguments(String name) {
+        var arguments = new ArrayList<String>();
+        if (secrets.file(ProcessSettings.of(name)).isPresent()) {
+            // Relative to the working directory: Spring would split a path with a comma.
+            arguments.add("--spring.config.additional-location=file:../secrets/" + ProcessSettings.of(name));
+        }
+        if (name.equals(Ports.DEAD_LETTER_WORKER)) {
+            arguments.add("--highwater.notification.mode=dead-letter-worker");
+        }
+        return arguments;
+    }
+
+    private Map<String, String> consoleEnvironment(Instance console) {
+        Map<String, String> environment = environment(console);
+        for (String service : PAGES.keySet()) {
+            String setting = service.replace('-', '_').toUpperCase(Locale.ROOT);
+            environment.put(
+                    "HIGHWATER_CONSOLE_" + setting, Addresses.local(ports).of(service));
+        }
+        // Every process works in that folder.
+        environment.put(RUN_DIRECTORY, ".");
+        return environment;
+    }
+
+    private Map<String, String> environment(Instance instance) {
+        var environment = new LinkedHashMap<String, String>();
+        environment.put("SERVER_ADDRESS", settings.listenAddress());
+        environment.put(PORT, String.valueOf(ports.of(instance.name())));
+        environment.put("HIGHWATER_BOOTSTRAP_SERVERS", ports.effectiveBootstrapServers());
+        if (ports.isBrokerBundled()) {
+            // How to log in to another cluster, from the runner's environment, is not for the bundled one.
+            System.getenv().keySet().stream()
+                    .filter(name -> name.startsWith("HIGHWATER_KAFKA_"))
+                    .forEach(name -> environment.put(name, ""));
+        }
+        // The files keep all details. The narrator shortens the lines.
+        environment.put("HIGHWATER_LOG_FORMAT", "full");
+        environment.put("HIGHWATER_POSTGRES_HOST", "localhost");
+        environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));
+        environment.put("HIGHWATER_REDIS_HOST", "localhost");
+        environment.put("HIGHWATER_REDIS_PORT", String.valueOf(ports.of(Ports.REDIS)));
+        Path data = installation.directory().root();
+        environment.put(
+                "HIGHWATER_RELAY_DATA_DIRECTORY",
+                data.resolve(instance.numbered("relay")).toString());
+        environment.put(
+                "HIGHWATER_INSIGHTS_STATE_DIRECTORY",
+                data.resolve(instance.numbered("insights")).toString());
+        return environment;
+    }
+}

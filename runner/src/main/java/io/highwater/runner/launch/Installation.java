@@ -1,0 +1,125 @@
+package io.highwater.runner.launch;
+
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.topology.Ports;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Where the built programs are. The runner's own jar tells: it lies in `runner/target` of a checkout, or in
+/// `programs` of an unpacked archive, with all other programs beside it.
+///
+/// @param root the checkout or the archive
+/// @param directory where state lives
+/// @param classArchives whether missing class archives are written
+public record Installation(Path root, RunDirectory directory, boolean classArchives) {
+    private static final String PROGRAMS = "programs";
+    static final List<String> SERVICES = List.of(
+            Ports.CONSOLE,
+            Ports.ORDER,
+            Ports.INVENTORY,
+            Ports.PAYMENT,
+            Ports.SAGA,
+            Ports.NOTIFICATION,
+            Ports.RELAY,
+            Ports.INSIGHTS,
+            Ports.CONNECT);
+
+    public Installation(Path root, RunDirectory directory) {
+        this(root, directory, true);
+    }
+
+    public static Installation find(RunDirectory directory) {
+        try {
+            Path jar = Path.of(Installation.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            Path folder = jar.resolve("..").normalize();
+            Path root =
+                    folder.resolve(folder.endsWith(PROGRAMS) ? ".." : "../..").normalize();
+            return new Installation(root, directory);
+        } catch (URISyntaxException e) {
+            throw new PlatformException("the runner's jar lies at a strange place: " + e.getMessage(), e);
+        }
+    }
+
+    public Installation withClassArchives(boolean wanted) {
+        return new Installation(root, directory, wanted);
+    }
+
+    /// Throws when something was not built, naming it, before anything is started.
+    public void refuseIncomplete(boolean withBroker) {
+        runnerJar();
+        if (withBroker) {
+            brokerJar();
+        }
+        SERVICES.forEach(this::serviceJar);
+        databaseScript();
+        postgresSettings();
+        redisSettings();
+        javaOptions("broker");
+        javaOptions("service");
+        javaOptions(Ports.CONSOLE);
+    }
+
+    public Path java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java");
+    }
+
+    public Path runnerJar() {
+        return jar("runner", "runner");
+    }
+
+    Path brokerJar() {
+        return jar("broker-node/server", "broker-server");
+    }
+
+    public Path hostJar() {
+        return jar("application-host", "application-host");
+    }
+
+    Path serviceJar(String service) {
+        return jar(service, service);
+    }
+
+    /// For what the runner derives from the jars. It may be deleted while no platform runs.
+    Path cache() {
+        return root.resolve(Files.isDirectory(root.resolve(PROGRAMS)) ? PROGRAMS : "target");
+    }
+
+    public Path databaseScript() {
+        return existing(root.resolve("infrastructure/postgres/init.sql"));
+    }
+
+    Path postgresSettings() {
+        return existing(root.resolve("infrastructure/postgres/postgresql.conf"));
+    }
+
+    Path redisSettings() {
+        return existing(root.resolve("infrastructure/redis/redis.conf"));
+    }
+
+    /// Options of the JVM for the broker or a service, for `java @FILE`.
+    Path javaOptions(String kind) {
+        return existing(root.resolve("infrastructure/java").resolve(kind + ".options"));
+    }
+
+    private Path jar(String module, String name) {
+        Path programs = root.resolve(PROGRAMS);
+        Path folder =
+                Files.isDirectory(programs) ? programs : root.resolve(module).resolve("target");
+        return existing(folder.resolve(name + ".jar"));
+    }
+
+    private static Path existing(Path file) {
+        if (!Files.exists(file)) {
+            throw new PlatformException(
+                    "%s is missing. Build it: ./highwater up does, or mvn -Pquick -DskipTests package".formatted(file));
+        }
+        return file;
+    }
+}

@@ -1,0 +1,135 @@
+package io.highwater.runner.launch;
+
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.program.ClassArchive;
+import io.highwater.runner.program.Program;
+import io.highwater.runner.program.Programs;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Decides how the JVM of a service finds its classes: in a class archive if there is one, else in the jars.
+///
+/// Thread-safety: safe.
+public record Launcher(Installation installation) {
+    /// The services that have an archive. Those with JPA share the first, which therefore gains most.
+    private static final List<String> TRAINERS =
+            List.of(Ports.ORDER, Ports.SAGA, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE, Arrangement.HOST);
+
+    /// The last arguments of `java`.
+    ///
+    /// @param service the name of its jar, or [Arrangement#HOST]
+    List<String> arguments(String service) {
+        try {
+            Program program = program(service);
+            String trainer = TRAINERS.contains(service) ? service : Ports.ORDER;
+            ClassArchive archive = archive(trainer);
+            if (archive.exists() && program.includes(program(trainer))) {
+                return archive.running(program);
+            }
+            return service.equals(trainer) && writesArchives()
+                    ? archive.training(classList(trainer))
+                    : program.arguments();
+        } catch (IOException e) {
+            throw notUnpacked(service, e);
+        }
+    }
+
+    /// The plain jar of a service.
+    Path jar(String service) {
+        try {
+            return program(service).jar();
+        } catch (IOException e) {
+            throw notUnpacked(service, e);
+        }
+    }
+
+    private PlatformException notUnpacked(String service, IOException cause) {
+        return new PlatformException(
+                "cannot unpack %s into %s: %s".formatted(service, installation.cache(), cause), cause);
+    }
+
+    /// Deletes what a build has replaced, and writes the missing archives from what the running services have loaded.
+    /// An interrupt ends it at once; the next start then goes on with it.
+    public void prepareNextStart(List<String> running, Consumer<String> report) {
+        try {
+            var lists = listsForMissingArchives(running);
+            removeOutdatedPrograms();
+            for (var list : lists.entrySet()) {
+                archive(list.getKey())
+                        .write(list.getValue(), installation.directory().log("class-archive"));
+                report.accept("archived the classes of %s for quicker starts".formatted(list.getKey()));
+            }
+        } catch (IOException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                report.accept("cannot archive classes, so the next start is no quicker than this one: " + e);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// All are read at once, because a service that is killed begins its list anew.
+    private Map<String, String> listsForMissingArchives(List<String> running) throws IOException {
+        var lists = new LinkedHashMap<String, String>();
+        for (String trainer : TRAINERS) {
+            if (writesArchives()
+                    && running.contains(trainer)
+                    && !archive(trainer).exists()) {
+                lists.put(trainer, Files.readString(classList(trainer)));
+            }
+        }
+        return lists;
+    }
+
+    private void removeOutdatedPrograms() throws IOException {
+        var current = new ArrayList<Program>();
+        for (String service : Installation.SERVICES) {
+            current.add(program(service));
+        }
+        programs().keepOnly(current);
+    }
+
+    private boolean writesArchives() {
+        return installation.classArchives() && Files.isWritable(installation.root());
+    }
+
+    private ClassArchive archive(String trainer) throws IOException {
+        return new ClassArchive(
+                trainer,
+                program(trainer),
+                installation.java(),
+                installation.javaOptions(
+                        List.of(Ports.CONSOLE, Arrangement.HOST).contains(trainer) ? trainer : "service"),
+                installation.cache().resolve("class-archives"));
+    }
+
+    private Path classList(String trainer) {
+        return installation.directory().folder("run").resolve(trainer + ".classes");
+    }
+
+    private Program program(String service) throws IOException {
+        return service.equals(Arrangement.HOST) ? host() : programs().of(installation.serviceJar(service));
+    }
+
+    /// With every application on its class path, so that one archive serves whichever are left out.
+    private Program host() throws IOException {
+        var applications = new LinkedHashSet<Program>();
+        for (String name : Arrangement.APPLICATIONS) {
+            applications.add(program(Applications.programOf(name)));
+        }
+        return Program.hosting(installation.hostJar(), "io.highwater.host.ApplicationHost", List.copyOf(applications));
+    }
+
+    private Programs programs() {
+        return new Programs(installation.cache().resolve("unpacked"));
+    }
+}

@@ -1,0 +1,132 @@
+package io.highwater.runner.output;
+
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.log.Layout;
+import io.highwater.runner.log.Line;
+import io.highwater.runner.log.LineParser;
+import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.topology.Instance;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the interleaved log back.
+public final class Logs {
+    private static final long POLL_MS = 200;
+
+    private final RunDirectory directory;
+    private final boolean verbose;
+    private final Clock clock = Clock.system(ZoneId.systemDefault());
+    private final Layout layout = Layout.ofOutput(clock.getZone());
+    private final Map<String, LineParser> parsers = new HashMap<>();
+
+    /// Prints every line whole.
+    public Logs(RunDirectory directory) {
+        this(directory, true);
+    }
+
+    /// @param verbose false prints lines in short, and the routine of the infrastructure only if it is asked for
+    public Logs(RunDirectory directory, boolean verbose) {
+        this.verbose = verbose;
+        this.directory = directory;
+    }
+
+    /// @param processes only these processes' lines; all when empty
+    /// @param text  only lines that contain it, also in their details; all when empty
+    public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
+        processes.stream().filter(process -> !process.equals(Arrangement.HOST)).forEach(directory.ports()::of);
+        var wanted = new ArrayList<>(processes);
+        if (processes.contains(Arrangement.HOST)) {
+            wanted.addAll(directory.arrangement().hosted());
+        }
+        Path log = directory.log("platform");
+        try {
+            do {
+                printFile(log, line -> printLine(line, wanted, text), follow);
+            } while (follow);
+            return 0;
+        } catch (NoSuchFileException e) {
+            throw new PlatformException(
+                    "nothing was logged in %s yet; './highwater up' starts the platform".formatted(directory.root()),
+                    e);
+        } catch (IOException e) {
+            throw new PlatformException("cannot read " + directory.log("platform") + ": " + e, e);
+        }
+    }
+
+    /// For a message about a failure.
+    public static String lastLines(Path log, int count) {
+        try {
+            // The system's messages need not be in UTF-8.
+            List<String> lines = Files.exists(log)
+                    ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList()
+                    : List.of();
+            return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
+        } catch (IOException e) {
+            return "(" + log + " cannot be read: " + e.getMessage() + ")";
+        }
+    }
+
+    /// Returns at the end of the file; with `follow`, when a new file has taken its place.
+    private static void printFile(Path log, Consumer<String> printer, boolean follow)
+            throws IOException, InterruptedException {
+        try (BufferedReader reader = Files.newBufferedReader(log)) {
+            @Nullable
+            Object file = Files.readAttributes(log, BasicFileAttributes.class).fileKey();
+            while (true) {
+                String line = reader.readLine();
+                if (line != null) {
+                    printer.accept(line);
+                } else if (!follow || isReplaced(log, file)) {
+                    return;
+                } else {
+                    Thread.sleep(POLL_MS);
+                }
+            }
+        }
+    }
+
+    private static boolean isReplaced(Path log, @Nullable Object file) throws IOException {
+        try {
+            return !Objects.equals(
+                    Files.readAttributes(log, BasicFileAttributes.class).fileKey(), file);
+        } catch (NoSuchFileException _) {
+            // The new one is about to be created.
+            return false;
+        }
+    }
+
+    private void printLine(String stored, List<String> processes, String text) {
+        int bar = stored.indexOf(" | ");
+        String process = bar < 0 ? "" : stored.substring(0, bar).strip();
+        boolean isWanted = processes.isEmpty()
+                || processes.contains(process)
+                || processes.contains(Instance.named(process).service());
+        if (!isWanted || !stored.contains(text)) {
+            return;
+        }
+        Line line = parsers.computeIfAbsent(process, _ -> new LineParser(process, clock))
+                .parse(bar < 0 ? stored : stored.substring(bar + 3));
+        if (verbose) {
+            System.out.println(layout.whole(line));
+        } else if (line.kind() != Line.Kind.ROUTINE || !processes.isEmpty() || !text.isEmpty()) {
+            System.out.println(layout.briefWithId(line));
+        }
+    }
+}

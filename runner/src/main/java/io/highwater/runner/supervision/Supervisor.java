@@ -1,0 +1,74 @@
+package io.highwater.runner.supervision;
+
+import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.ProcessSpec;
+import io.highwater.runner.output.Narrator;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The processes that a runner keeps alive.
+///
+/// Thread-safety: none.
+public final class Supervisor {
+    private final List<SupervisedProcess> processes = new ArrayList<>();
+    private final RunDirectory directory;
+    private final Narrator narrator;
+
+    /// @param initial the caller starts these, in an order of its own
+    public Supervisor(List<ProcessSpec> initial, RunDirectory directory, Narrator narrator) {
+        this.directory = directory;
+        this.narrator = narrator;
+        initial.forEach(spec -> processes.add(new SupervisedProcess(spec, directory, narrator)));
+    }
+
+    public List<SupervisedProcess> ofKind(ProcessSpec.Kind... kinds) {
+        return processes.stream()
+                .filter(process -> List.of(kinds).contains(process.spec().kind()))
+                .toList();
+    }
+
+    /// Stops the processes that are no longer wanted, and starts the new ones. The others stay as they were started.
+    public void changeTo(List<ProcessSpec> wanted) {
+        var names = wanted.stream().map(ProcessSpec::name).toList();
+        var surplus = processes.stream()
+                .filter(process -> !names.contains(process.name()))
+                .toList();
+        surplus.forEach(process -> narrator.say("stopping " + process.name()));
+        stopTogether(surplus);
+        surplus.forEach(process -> new Holds(directory).withdraw(process.name()));
+        processes.removeAll(surplus);
+
+        for (ProcessSpec spec : wanted) {
+            if (processes.stream().noneMatch(process -> process.name().equals(spec.name()))) {
+                narrator.say("starting " + spec.name());
+                var added = new SupervisedProcess(spec, directory, narrator);
+                processes.add(added);
+                added.start();
+            }
+        }
+    }
+
+    /// Services first, all at once; then what they stand on.
+    public void stopAll() {
+        narrator.say("stopping");
+        stopTogether(ofKind(ProcessSpec.Kind.SERVICE));
+        stopTogether(ofKind(ProcessSpec.Kind.INFRASTRUCTURE, ProcessSpec.Kind.OPTIONAL));
+        narrator.say("stopped");
+    }
+
+    private static void stopTogether(List<SupervisedProcess> processes) {
+        processes.stream()
+                .map(process -> Thread.ofPlatform().start(process::stop))
+                .toList()
+                .forEach(Supervisor::awaitEnd);
+    }
+
+    public static void awaitEnd(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/// Starts processes in order, restarts those that end, and stops them.
+@NullMarked
+package io.highwater.runner.supervision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package io.highwater.runner.topology;
+
+import io.highwater.runner.PlatformException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Which applications the runner starts, and in how many JVMs.
+///
+/// @param light whether they share one process, [#HOST]
+/// @param without those that the user starts, such as in an IDE
+/// @param scale how many instances a service has, unless one. `light` and `without` are about the first; the others are
+///     always processes of their own
+public record Arrangement(boolean light, Set<String> without, Map<String, Integer> scale) {
+    /// The name of the process that the applications share.
+    public static final String HOST = "applications";
+
+    /// In the order of their start.
+    public static final List<String> APPLICATIONS =
+            Stream.concat(Instance.SERVICES.stream(), Stream.of(Ports.CONSOLE)).toList();
+
+    /// Every application as a process of its own.
+    public static final Arrangement USUAL = new Arrangement(false, Set.of());
+
+    /// @throws PlatformException if `without` names anything but an application, or `scale` is impossible
+    public Arrangement {
+        without = Set.copyOf(without);
+        for (String name : without) {
+            if (!APPLICATIONS.contains(name)) {
+                throw new PlatformException(
+                        "--without takes %s but got '%s'".formatted(String.join(", ", APPLICATIONS), name));
+            }
+        }
+        scale = Map.copyOf(scale);
+        for (var count : scale.entrySet()) {
+            String name = count.getKey();
+            if (!Instance.SERVICES.contains(name)) {
+                throw new PlatformException(
+                        name.startsWith(Ports.BROKER)
+                                ? "brokers are not scaled; './highwater broker add' adds one"
+                                : "'%s' cannot be scaled; take one of %s"
+                                        .formatted(name, String.join(", ", Instance.SERVICES)));
+            }
+            if (count.getValue() == 0 && without.contains(name)) {
+                throw new PlatformException(
+                        "%s was left out by --without; scale it to 1, and stop that instance yourself".formatted(name));
+            }
+            if (count.getValue() == 0 && light) {
+                throw new PlatformException(
+                        "%1$s shares a JVM and cannot stop alone; use './highwater up --light --without %1$s'"
+                                .formatted(name));
+            }
+        }
+    }
+
+    /// With one instance of each.
+    public Arrangement(boolean light, Set<String> without) {
+        this(light, without, Map.of());
+    }
+
+    /// The same with so many instances of one service.
+    public Arrangement scaled(String service, int count) {
+        var counts = new HashMap<>(scale);
+        counts.put(service, count);
+        return new Arrangement(light, without, counts);
+    }
+
+    /// Wherever they run.
+    public List<Instance> instancesOf(String service) {
+        return Instance.upTo(scale.getOrDefault(service, 1), service);
+    }
+
+    /// Those after the first of each service.
+    public List<Instance> furtherInstances() {
+        return Instance.SERVICES.stream()
+                .flatMap(service -> instancesOf(service).stream().skip(1))
+                .toList();
+    }
+
+    /// The applications that the runner does not start, because they are left out or scaled to zero.
+    public Set<String> absent() {
+        return APPLICATIONS.stream()
+                .filter(name -> without.contains(name) || instancesOf(name).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /// The applications in [#HOST], in the order of their start; none unless [#light].
+    public List<String> hosted() {
+        // The console is first: the others wait for a database that only the console may be able to start.
+        return APPLICATIONS.stream()
+                .filter(name -> light && !without.contains(name))
+                .sorted(Comparator.comparing(name -> !name.equals(Ports.CONSOLE)))
+                .toList();
+    }
+
+    /// The process in which an application runs. Any other name stays as it is.
+    public String processOf(String name) {
+        return hosted().contains(name) ? HOST : name;
+    }
+
+    /// For a command that ends [#HOST].
+    public String hostNote() {
+        return "'%s' is one process with %s; they end together".formatted(HOST, String.join(", ", hosted()));
+    }
+}

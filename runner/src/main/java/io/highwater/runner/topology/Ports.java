@@ -1,0 +1,213 @@
+package io.highwater.runner.topology;
+
+import io.highwater.runner.PlatformException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Which process listens on which port of this machine's loopback address.
+///
+/// @param bootstrapServers an external Kafka cluster to use, or "" for the bundled broker
+public record Ports(Map<String, Integer> byName, String bootstrapServers) {
+    public static final String POSTGRES = "postgres";
+    public static final String REDIS = "redis";
+    public static final String BROKER = "broker";
+    public static final String CONSOLE = "console";
+    public static final String ORDER = "order-service";
+    public static final String INVENTORY = "inventory-service";
+    public static final String PAYMENT = "payment-service";
+    public static final String SAGA = "saga-orchestrator";
+    public static final String NOTIFICATION = "notification-service";
+    public static final String DEAD_LETTER_WORKER = "notification-dead-letter-worker";
+    public static final String RELAY = "outbox-relay";
+    public static final String INSIGHTS = "order-insights";
+
+    /// Runs only if it has a port.
+    public static final String CONNECT = "connect-worker";
+
+    /// A cluster in which one may die at any time.
+    public static final int USUAL_BROKERS = 3;
+
+    private static final List<String> NAMES = List.of(
+            CONSOLE,
+            POSTGRES,
+            REDIS,
+            ORDER,
+            INVENTORY,
+            PAYMENT,
+            SAGA,
+            NOTIFICATION,
+            DEAD_LETTER_WORKER,
+            RELAY,
+            INSIGHTS,
+            CONNECT);
+
+    /// The usual ports, moved by an offset, except for those that are given.
+    public static Ports of(int offset, Map<String, Integer> given) {
+        return of(offset, given, USUAL_BROKERS);
+    }
+
+    /// As above with another number of brokers. A single one is called `broker`, several are `broker-1`, `broker-2` and
+    /// so on.
+    public static Ports of(int offset, Map<String, Integer> given, int brokers) {
+        Map<String, Integer> usual = usual(brokers);
+        given.keySet().stream()
+                .filter(name -> !usual.containsKey(Instance.named(name).service()))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new PlatformException("there is no process '%s'; ports can be given for %s"
+                            .formatted(name, String.join(", ", usual.keySet())));
+                });
+        var ports = new LinkedHashMap<String, Integer>();
+        usual.forEach((name, port) -> ports.put(name, port + offset));
+        ports.putAll(given);
+        if (!given.containsKey(CONNECT)) {
+            ports.remove(CONNECT);
+        }
+        return new Ports(ports, "");
+    }
+
+    /// The same with a Connect worker: on its usual port moved by an offset, unless it has one.
+    public Ports withConnect(int offset) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.putIfAbsent(CONNECT, SharedSettings.read(System.getenv()).port(CONNECT) + offset);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    /// Without the ports of these processes.
+    public Ports without(Set<String> names) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.keySet().removeAll(names);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    /// The same with these ports, too.
+    public Ports with(Map<String, Integer> given) {
+        var ports = new LinkedHashMap<>(byName);
+        ports.putAll(given);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    public boolean hasConnect() {
+        return byName.containsKey(CONNECT);
+    }
+
+    /// The names of the bundled brokers, the first one's first.
+    public List<String> brokers() {
+        return byName.containsKey(BROKER)
+                ? List.of(BROKER)
+                : IntStream.iterate(1, node -> byName.containsKey(broker(node)), node -> node + 1)
+                        .mapToObj(Ports::broker)
+                        .toList();
+    }
+
+    /// The same with one more broker. Its ports follow those of the last one.
+    public Ports withAnotherBroker() {
+        List<String> brokers = brokers();
+        var ports = new LinkedHashMap<>(byName);
+        String added = broker(brokers.size() + 1);
+        ports.put(added, of(brokers.getLast()) + 1);
+        ports.put(http(added), of(http(brokers.getLast())) + 1);
+        return new Ports(ports, bootstrapServers);
+    }
+
+    /// How many brokers have a port here.
+    public static int brokersIn(Map<String, Integer> ports) {
+        return Math.max(1, new Ports(ports, "").brokers().size());
+    }
+
+    private static String broker(int node) {
+        return BROKER + "-" + node;
+    }
+
+    /// The name of a broker's port for health and metrics.
+    public static String http(String broker) {
+        return broker + "-http";
+    }
+
+    /// The same ports, with the processes talking to another cluster; the bundled broker is left out then.
+    public Ports withBootstrapServers(String servers) {
+        return new Ports(byName, servers);
+    }
+
+    public boolean isBrokerBundled() {
+        return bootstrapServers.isEmpty();
+    }
+
+    /// Where the processes find their cluster.
+    public String effectiveBootstrapServers() {
+        return isBrokerBundled()
+                ? brokers().stream().map(broker -> "localhost:" + of(broker)).collect(Collectors.joining(","))
+                : bootstrapServers;
+    }
+
+    /// An [Instance] that was given no port has its usual one.
+    public int of(String name) {
+        var instance = Instance.named(name);
+        Integer port = byName.get(instance.service());
+        if (port == null) {
+            throw new PlatformException(
+                    "there is no process '%s'; processes are %s".formatted(name, String.join(", ", byName.keySet())));
+        }
+        return byName.getOrDefault(name, instance.usualPort(port));
+    }
+
+    /// One sentence for each port that another process holds, with what to do; empty when all are free.
+    public List<String> taken() {
+        var taken = new ArrayList<String>();
+        byName.forEach((name, port) -> {
+            if (isNeeded(name) && !isFree(port)) {
+                taken.add(
+                        "port %s, which %s needs, is taken. Stop what listens there, or choose another with --port %s=NUMBER, or move all with --port-offset 1000"
+                                .formatted(port, name, name));
+            }
+        });
+        return taken;
+    }
+
+    /// The same for instances that are to start beside the other processes.
+    public List<String> takenOf(List<Instance> instances) {
+        return instances.stream()
+                .map(Instance::name)
+                .filter(name ->
+                        !isFree(of(name)) || without(Set.of(name)).byName.containsValue(of(name)))
+                .map(name ->
+                        "port %s, which %s needs, is taken. Stop what listens there, or choose another with --port %s=NUMBER"
+                                .formatted(of(name), name, name))
+                .toList();
+    }
+
+    private boolean isNeeded(String name) {
+        return Instance.named(name).isFirst() && (isBrokerBundled() || !name.startsWith(BROKER));
+    }
+
+    private static boolean isFree(int port) {
+        try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static Map<String, Integer> usual(int brokers) {
+        var settings = SharedSettings.read(System.getenv());
+        var usual = new LinkedHashMap<String, Integer>();
+        NAMES.forEach(name -> usual.put(name, settings.port(name)));
+        for (int node = 1; node <= brokers; node++) {
+            String name = brokers == 1 ? BROKER : broker(node);
+            // Those that the settings do not know follow the last one that they do.
+            int known = Math.min(node, USUAL_BROKERS);
+            String setting = known == 1 ? BROKER : broker(known);
+            usual.put(name, settings.port(setting) + node - known);
+            usual.put(http(name), settings.port(http(setting)) + node - known);
+        }
+        return usual;
+    }
+}

@@ -1,0 +1,102 @@
+package io.highwater.runner.topology;
+
+import io.highwater.runner.PlatformException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+
+/// What the runner and the compose file both have to know. It is said in the checkout's `.env`, which docker
+/// compose reads by itself and the build puts into the runner's jar. As with docker compose, the environment wins.
+///
+/// @param byName the settings by the names of environment variables
+public record SharedSettings(Map<String, String> byName) {
+    private static final String FILE = "/.env";
+    private static final String COMPILER = "HIGHWATER_COMPILER";
+    private static final String LISTEN_ADDRESS = "HIGHWATER_LISTEN_ADDRESS";
+
+    public SharedSettings {
+        byName = Map.copyOf(byName);
+    }
+
+    /// The file's settings, each replaced by the variable of its name in `environment` where there is one.
+    public static SharedSettings read(Map<String, String> environment) {
+        var file = new Properties();
+        try (var content = Objects.requireNonNull(SharedSettings.class.getResourceAsStream(FILE), FILE)) {
+            file.load(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var settings = new LinkedHashMap<String, String>();
+        file.stringPropertyNames()
+                .forEach(name -> settings.put(name, environment.getOrDefault(name, file.getProperty(name))));
+        return new SharedSettings(settings);
+    }
+
+    int port(String process) {
+        String variable = variable("HIGHWATER_PORT_", process);
+        String text = value(variable);
+        try {
+            int port = Integer.parseInt(text);
+            if (port > 0 && port <= 65_535) {
+                return port;
+            }
+        } catch (NumberFormatException e) {
+            // Answered below, together with numbers that are no ports.
+        }
+        throw new PlatformException("%s is '%s' but must be a port from 1 to 65535".formatted(variable, text));
+    }
+
+    /// The largest heap of a process, as the JVM's `-Xmx` takes it.
+    public String heap(String process) {
+        String variable = variable("HIGHWATER_HEAP_", process);
+        String size = value(variable);
+        if (!size.matches("[1-9][0-9]*[mg]")) {
+            throw new PlatformException("%s is '%s' but must be a size such as 128m".formatted(variable, size));
+        }
+        return size;
+    }
+
+    /// Whether the services also get C2, which pays off when they run for long.
+    public boolean compilesFully() {
+        String choice = value(COMPILER);
+        return switch (choice) {
+            case "quick" -> false;
+            case "full" -> true;
+            default -> throw new PlatformException("%s is '%s' but must be quick or full".formatted(COMPILER, choice));
+        };
+    }
+
+    /// Where the pages of services and brokers are reachable. The runner itself asks for them at this machine's
+    /// loopback address, which has to be among them.
+    public String listenAddress() {
+        String text = value(LISTEN_ADDRESS);
+        try {
+            var address = InetAddress.ofLiteral(text);
+            if (address.isLoopbackAddress() || address.isAnyLocalAddress()) {
+                return text;
+            }
+        } catch (IllegalArgumentException _) {
+            // Answered below, together with addresses of single interfaces.
+        }
+        throw new PlatformException(
+                "%s is '%s' but must be 127.0.0.1, for this machine only, or 0.0.0.0, for every network it is in"
+                        .formatted(LISTEN_ADDRESS, text));
+    }
+
+    private String value(String variable) {
+        String value = byName.get(variable);
+        if (value == null) {
+            throw new PlatformException(".env says nothing about " + variable);
+        }
+        return value;
+    }
+
+    private static String variable(String prefix, String process) {
+        return prefix + process.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+}

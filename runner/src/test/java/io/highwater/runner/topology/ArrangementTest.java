@@ -1,0 +1,75 @@
+package io.highwater.runner.topology;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.LeftOut;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ArrangementTest {
+    @TempDir
+    private Path data;
+
+    @Test
+    void aDirectoryRemembersItAndAnOlderOneHasProcesses() {
+        var directory = new RunDirectory(data);
+        assertThat(directory.arrangement()).isEqualTo(Arrangement.USUAL);
+
+        for (var arrangement : List.of(new Arrangement(true, Set.of(Ports.ORDER, Ports.RELAY)), Arrangement.USUAL)) {
+            directory.writeArrangement(arrangement);
+            assertThat(directory.arrangement()).isEqualTo(arrangement);
+        }
+    }
+
+    @Test
+    void onlyWhatTheHostRunsEndsWithIt() {
+        var arrangement = new Arrangement(true, Set.of(Ports.ORDER));
+
+        assertThat(Stream.of(Ports.SAGA, Ports.ORDER, Ports.CONNECT, Ports.POSTGRES)
+                        .map(arrangement::processOf))
+                .containsExactly("applications", Ports.ORDER, Ports.CONNECT, Ports.POSTGRES);
+    }
+
+    @Test
+    void onlyApplicationsCanBeLeftOut() {
+        assertThatThrownBy(() -> new Arrangement(false, Set.of("postgres")))
+                .hasMessageContainingAll("--without takes order-service", "'postgres'");
+    }
+
+    @Test
+    void aShellReadsTheVariablesAsTheyAre() throws IOException {
+        String folder = "/Ann's $HOME/a b";
+        new LeftOut(new RunDirectory(data), Ports.RELAY).writeVariables(Map.of("FOLDER", folder), Map.of());
+
+        var shell = new ProcessBuilder("sh", "-c", ". run/outbox-relay.env; printf %s \"$FOLDER\"")
+                .directory(data.toFile())
+                .start();
+
+        assertThat(shell.getInputStream()).hasContent(folder);
+    }
+
+    @Test
+    void theVariablesSayWhereTracesGoAndHoldNoSecret() {
+        new LeftOut(new RunDirectory(data), Ports.ORDER)
+                .writeVariables(
+                        Map.of("HIGHWATER_KAFKA_USERNAME", ""),
+                        Map.of(
+                                "OTEL_EXPORTER_OTLP_ENDPOINT",
+                                "http://localhost:4318",
+                                "OTEL_EXPORTER_OTLP_HEADERS",
+                                "key=secret",
+                                "HIGHWATER_KAFKA_PASSWORD",
+                                "secret"));
+
+        assertThat(data.resolve("run/order-service.env"))
+                .hasContent("OTEL_EXPORTER_OTLP_ENDPOINT=http://localhost:4318");
+    }
+}
