@@ -58,7 +58,9 @@ class OperationsIT {
         assertThat(shown.get("awaiting").get("step").asString()).isEqualTo("authorize-payment");
         assertThat(shown.get("steps").size()).isEqualTo(5);
         assertThat(shown.get("steps").get(0).toString())
-                .isEqualTo("{\"name\":\"reserve-stock\",\"kind\":\"COMPENSATABLE\",\"state\":\"SUCCEEDED\"}");
+                .isEqualTo("{\"name\":\"reserve-stock\",\"kind\":\"COMPENSATABLE\",\"state\":\"SUCCEEDED\","
+                        + "\"topic\":\"inventory_commands\"}");
+        assertThat(shown.get("awaiting").get("topic").asString()).isEqualTo("payment_commands");
         assertThat(shown.get("timeline").get(0).get("what").asString()).isEqualTo("STARTED");
     }
 

@@ -176,13 +176,21 @@ public final class SagaDefinition<D> {
     ///
     /// @throws IllegalArgumentException when there is no such step, or it has no such leg
     public Exchange<D> exchange(Leg leg, String step) {
-        Optional<Exchange<D>> exchange = switch (leg) {
+        return findExchange(leg, step)
+                .orElseThrow(() -> new IllegalArgumentException("%s has no %s of step %s".formatted(this, leg, step)));
+    }
+
+    /// The topic to which that leg of that step sends its command; empty if it sends none.
+    public Optional<String> topicOf(Leg leg, String step) {
+        return findExchange(leg, step).map(Exchange::topic);
+    }
+
+    private Optional<Exchange<D>> findExchange(Leg leg, String step) {
+        return switch (leg) {
             case ACTION -> step(step).filter(it -> it.kind().sendsCommand()).map(Step::action);
             case COMPENSATION -> step(step).flatMap(SagaDefinition::compensationOf);
             case REJECTION -> rejection();
         };
-        return exchange.orElseThrow(
-                () -> new IllegalArgumentException("%s has no %s of step %s".formatted(this, leg, step)));
     }
 
     /// Whether the saga with this id has a command with that id, sent or not.

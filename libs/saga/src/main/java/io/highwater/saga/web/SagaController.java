@@ -7,8 +7,6 @@ import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.Operation.Action;
 import io.highwater.saga.engine.SagaStatus;
-import io.highwater.saga.engine.Step;
-import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.SagaViews.Filter;
 import jakarta.validation.Valid;
@@ -25,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,11 +106,12 @@ class SagaController {
     @GetMapping("/{sagaId}")
     SagaResource get(@PathVariable UUID sagaId) {
         var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
-        var definition = sagas.definitionOf(saga);
-        Function<String, Optional<StepKind>> kinds =
-                name -> definition.flatMap(it -> it.step(name).map(Step::kind));
         return SagaResource.of(
-                saga, kinds, List.copyOf(sagas.signalsOf(saga).keySet()), views.timeline(sagaId), businessKeyName);
+                saga,
+                sagas.definitionOf(saga).orElse(null),
+                List.copyOf(sagas.signalsOf(saga).keySet()),
+                views.timeline(sagaId),
+                businessKeyName);
     }
 
     /// A route of its own, so that access to what may be personal data can be guarded and is logged.

@@ -2,7 +2,10 @@ package io.highwater.saga.web;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.highwater.saga.engine.Leg;
+import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.engine.StepStatus;
 import io.highwater.saga.engine.TimelineEntry;
@@ -10,9 +13,7 @@ import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One saga with its steps and its timeline.
@@ -42,26 +43,38 @@ record SagaResource(
         List<StepResource> steps,
         List<TimelineEntry> timeline) {
     /// An awaited command, and how often it was sent.
-    record AwaitingResource(String step, String leg, int attempt) {}
+    ///
+    /// @param topic of the command; absent for a wait, a local step, or a version that is not defined
+    record AwaitingResource(
+            String step, String leg, int attempt, @Nullable String topic) {}
 
     /// One step's kind and progress.
     ///
     /// @param kind absent when the saga's version is no longer defined
-    record StepResource(String name, @Nullable StepKind kind, StepStatus state) {}
+    /// @param topic of its command; absent then too, and for a step without a command
+    record StepResource(
+            String name,
+            @Nullable StepKind kind,
+            StepStatus state,
+            @Nullable String topic) {}
 
     static SagaResource of(
             StoredSaga saga,
-            Function<String, Optional<StepKind>> kinds,
+            @Nullable SagaDefinition<?> definition,
             List<String> signals,
             List<TimelineEntry> timeline,
             String businessKeyName) {
         var state = saga.state();
         var awaited = state.awaitingByUrgency().stream()
-                .map(it -> new AwaitingResource(it.step(), it.leg().name(), it.attempt()))
+                .map(it -> new AwaitingResource(
+                        it.step(), it.leg().name(), it.attempt(), topic(definition, it.leg(), it.step())))
                 .toList();
         var steps = state.steps().stream()
-                .map(step ->
-                        new StepResource(step.name(), kinds.apply(step.name()).orElse(null), step.status()))
+                .map(step -> new StepResource(
+                        step.name(),
+                        kind(definition, step.name()),
+                        step.status(),
+                        topic(definition, Leg.ACTION, step.name())))
                 .toList();
         return new SagaResource(
                 saga.id(),
@@ -81,6 +94,14 @@ record SagaResource(
                 signals,
                 steps,
                 timeline);
+    }
+
+    private static @Nullable StepKind kind(@Nullable SagaDefinition<?> definition, String step) {
+        return definition == null ? null : definition.step(step).map(Step::kind).orElse(null);
+    }
+
+    private static @Nullable String topic(@Nullable SagaDefinition<?> definition, Leg leg, String step) {
+        return definition == null ? null : definition.topicOf(leg, step).orElse(null);
     }
 
     /// The second part of `00-<trace id>-<span id>-<flags>`.
