@@ -21,7 +21,7 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     mvn package --also-make --projects broker-node/server
 
 FROM build-broker AS build-services
-COPY .env ./
+COPY .env services.yml ./
 COPY infrastructure/postgres infrastructure/postgres
 COPY libs libs
 COPY order-service order-service

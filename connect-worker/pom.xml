@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>service-catalog</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
     </dependency>
     <!-- For BrowserRules, which needs no Spring. -->

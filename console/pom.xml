@@ -29,11 +29,11 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>log-format</artifactId>
+      <artifactId>service-catalog</artifactId>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>event-contracts</artifactId>
+      <artifactId>log-format</artifactId>
     </dependency>
     <dependency>
       <groupId>com.samskivert</groupId>

@@ -28,6 +28,7 @@
     <module>rest-access</module>
     <module>saga</module>
     <module>saga-participant</module>
+    <module>service-catalog</module>
     <module>service-defaults</module>
     <module>testing/apache-kafka-testing</module>
     <module>testing/highwater-testcontainers</module>

@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>service-catalog</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>log-format</artifactId>
     </dependency>
     <dependency>

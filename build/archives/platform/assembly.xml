@@ -43,6 +43,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>.env</include>
+        <include>services.yml</include>
         <include>infrastructure</include>
         <include>infrastructure/java/</include>
         <include>infrastructure/postgres</include>

@@ -38,14 +38,10 @@ highwater:
     host: ${HIGHWATER_POSTGRES_HOST:localhost}
     port: ${HIGHWATER_POSTGRES_PORT:15432}
     password: ${HIGHWATER_POSTGRES_PASSWORD_RELAY:relay}
-    # One entry per database. Missing settings follow from its name and from the settings above.
-    # These are the shop's. They are left out as soon as a source has a url.
-    sources:
-      orders: {database: orders, built-in: true}
-      inventory: {database: inventory, built-in: true}
-      payments: {database: payments, built-in: true}
-      sagas: {database: sagas, built-in: true}
-      notifications: {database: notifications, built-in: true}
+  catalog:
+    # A source for each database of services.yml. They are left out as soon as a source has a url.
+    relay-sources: true
+
 logging:
   level:
     # The relay logs its own life cycle. Debezium and the Kafka clients log only problems.

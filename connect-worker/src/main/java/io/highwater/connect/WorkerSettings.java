@@ -1,5 +1,6 @@
 package io.highwater.connect;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.contracts.Topics;
 import io.highwater.files.PropertiesFile;
 import io.highwater.kafka.AccessSettings;
@@ -23,7 +24,6 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
     private static final String SECRETS = "HIGHWATER_CONNECT_SECRETS";
     private static final String DATABASE_PASSWORD = "highwater.relay.password";
     private static final String DATABASE_PASSWORD_VARIABLE = "HIGHWATER_POSTGRES_PASSWORD_RELAY";
-    private static final List<String> DATABASES = List.of("orders", "inventory", "payments", "sagas", "notifications");
 
     static WorkerSettings read(Map<String, String> environment) throws IOException {
         Path file = secretsFile(environment);
@@ -86,7 +86,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         switch (mode) {
             case "copy" -> connectors.put("copy-orders", outbox(mode, "orders", "connect-"));
             case "relay" -> {
-                for (String database : DATABASES) {
+                for (String database : ServiceCatalog.current().databases()) {
                     connectors.put("relay-" + database, outbox(mode, database, ""));
                 }
             }

@@ -190,6 +190,29 @@ class SignInIT {
     }
 
     @Test
+    void aSagaThatIsNotAboutAnOrderIsListedAndHasAPage() throws Exception {
+        String bearer = "Bearer " + token("olga", "operator");
+        String saga = "/sagas/00000000-0000-7000-8000-000000000003";
+        String trip = """
+            {"sagaId": "00000000-0000-7000-8000-000000000003", "orderId": "<Oslo> 7", "type": "trip",
+             "state": "COMPLETED", "step": "", "reason": "", "startedAt": "2026-01-01T00:00:00Z",
+             "steps": [{"name": "pay", "kind": "PIVOT", "state": "SUCCEEDED", "topic": "payment_commands"}],
+             "timeline": [{"at": "2026-01-01T00:00:00Z", "what": "STARTED", "actor": "saga", "step": "", "detail": "<why>"}]}
+            """;
+        others.createContext("/orchestrator/sagas", call -> answer(call, 200, "{\"items\": [" + trip + "]}"));
+        others.createContext("/orchestrator" + saga, call -> answer(call, 200, trip));
+
+        var retried = send(
+                post("/attention" + saga + "/retry", "step=pay&reason=phone").header("Authorization", bearer));
+        var list = send(request("/sagas").header("Authorization", bearer));
+        var page = send(request(saga).header("Authorization", bearer));
+
+        assertThat(retried.headers().firstValue("Location")).get().asString().endsWith(saga);
+        assertThat(list.body()).contains(saga, "&lt;Oslo&gt; 7");
+        assertThat(page.body()).contains("Saga of the trip", "payment-service", "&lt;why&gt;");
+    }
+
+    @Test
     void theDiagnosisAsksForHealthWithTheTokenWithoutWhichItHasNoDetails() throws Exception {
         String bearer = "Bearer " + token("olga", "operator");
         others.createContext(

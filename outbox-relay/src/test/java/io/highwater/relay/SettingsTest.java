@@ -105,6 +105,7 @@ class SettingsTest {
                             .getPropertySources()
                             .replace(name, new SystemEnvironmentPropertySource(name, variables));
                     new ConfigDataApplicationContextInitializer().initialize(context);
+                    new CatalogSources().postProcessEnvironment(context.getEnvironment(), new SpringApplication());
                     new SourceVariables().postProcessEnvironment(context.getEnvironment(), new SpringApplication());
                 })
                 .withUserConfiguration(Binding.class, SettingsCheck.class);

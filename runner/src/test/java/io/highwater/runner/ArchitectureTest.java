@@ -46,7 +46,7 @@ class ArchitectureTest {
         rebalance | ''
         redis     | ''
         redrive   | ''
-        secure    | ''
+        secure    | postgres
         """)
     void aPackageUsesOnlyThoseBelowIt(String name, String below) {
         var allowed =

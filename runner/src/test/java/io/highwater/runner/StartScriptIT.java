@@ -24,6 +24,7 @@ class StartScriptIT {
     void install(@TempDir Path folder) throws IOException {
         home = Files.createDirectory(folder.toRealPath().resolve("my home"));
         Files.writeString(home.resolve("highwater"), Files.readString(Path.of("../highwater")));
+        Files.copy(Path.of("../services.yml"), home.resolve("services.yml"));
         program("bin/mvn", "echo \"Maven runs on $JAVA_HOME.\"; printf '<%s>' \"$@\"; exit 1");
     }
 

@@ -12,6 +12,7 @@ import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -103,13 +104,13 @@ class AccessIT {
         String good = tokens.issue("root", "operator", Duration.ofHours(1));
         String forged = good.replaceAll("[^.]+$", token("alice").replaceAll(".*\\.", ""));
         for (String bad : List.of("no token", forged, tokens.issue("root", "operator", Duration.ofHours(-1)))) {
-            var response = send(bad, Ports.SAGA, "GET /sagas", "");
+            var response = send(bad, ShopServices.SAGA, "GET /sagas", "");
             assertThat(response.statusCode()).isEqualTo(401);
             assertThat(response.headers().firstValue("Content-Type")).contains("application/problem+json");
             assertThat(response.body()).doesNotContain(bad);
         }
-        assertThat(status(good, Ports.SAGA, "GET /sagas")).isEqualTo(200);
-        assertThat(status(token(""), Ports.ORDER, "GET /orders")).isEqualTo(403);
+        assertThat(status(good, ShopServices.SAGA, "GET /sagas")).isEqualTo(200);
+        assertThat(status(token(""), ShopServices.ORDER, "GET /orders")).isEqualTo(403);
     }
 
     @Test
@@ -121,9 +122,10 @@ class AccessIT {
                 .getLast();
         String other = token("another");
         String wish = "{\"userId\": \"%s\", \"lines\": [{\"sku\": \"book\", \"quantity\": 1}]}".formatted(CUSTOMER);
-        assertThat(send(other, Ports.ORDER, "POST /orders", wish).statusCode()).isEqualTo(403);
+        assertThat(send(other, ShopServices.ORDER, "POST /orders", wish).statusCode())
+                .isEqualTo(403);
         String order = JsonMapper.shared()
-                .readTree(send(own, Ports.ORDER, "POST /orders", wish).body())
+                .readTree(send(own, ShopServices.ORDER, "POST /orders", wish).body())
                 .path("orderId")
                 .asString();
         Shop.of(platform).awaitStatus(order, "SHIPPED");
@@ -147,7 +149,7 @@ class AccessIT {
                     .as(line)
                     .containsExactly(401, Integer.valueOf(row[2]), Integer.valueOf(row[3]));
         }
-        for (var list : Map.of(Ports.ORDER, "GET /orders", Ports.NOTIFICATION, "GET /notifications")
+        for (var list : Map.of(ShopServices.ORDER, "GET /orders", ShopServices.NOTIFICATION, "GET /notifications")
                 .entrySet()) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() ->
@@ -167,13 +169,16 @@ class AccessIT {
         String user = "leaving-" + UUID.randomUUID();
         String path = " /users/" + user + "/preferences";
 
-        assertThat(status("", Ports.NOTIFICATION, "DELETE" + path)).isEqualTo(401);
-        assertThat(status(token("another"), Ports.NOTIFICATION, "DELETE" + path))
+        assertThat(status("", ShopServices.NOTIFICATION, "DELETE" + path)).isEqualTo(401);
+        assertThat(status(token("another"), ShopServices.NOTIFICATION, "DELETE" + path))
                 .isEqualTo(403);
-        assertThat(send(token(user), Ports.NOTIFICATION, "GET" + path, "").body())
+        assertThat(send(token(user), ShopServices.NOTIFICATION, "GET" + path, "")
+                        .body())
                 .contains("EMAIL");
-        assertThat(status(token(user), Ports.NOTIFICATION, "DELETE" + path)).isEqualTo(204);
-        assertThat(send(token(user), Ports.NOTIFICATION, "GET" + path, "").body())
+        assertThat(status(token(user), ShopServices.NOTIFICATION, "DELETE" + path))
+                .isEqualTo(204);
+        assertThat(send(token(user), ShopServices.NOTIFICATION, "GET" + path, "")
+                        .body())
                 .doesNotContain("EMAIL");
     }
 
@@ -184,8 +189,8 @@ class AccessIT {
             disabledReason = "needs the bundled brokers")
     void aServiceSeesItsOwnTopicsAndCannotForgeEvents() throws Exception {
         Map<String, Object> client = platform.kafka();
-        client.putAll(AccessSettings.clientProperties(
-                Map.of("username", Ports.PAYMENT, "password", secrets.password("kafka." + Ports.PAYMENT))));
+        client.putAll(AccessSettings.clientProperties(Map.of(
+                "username", ShopServices.PAYMENT, "password", secrets.password("kafka." + ShopServices.PAYMENT))));
         try (var admin = Admin.create(client);
                 var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
             assertThat(admin.listTopics().names().get())

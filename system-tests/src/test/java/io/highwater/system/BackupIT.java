@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.kafka.Backlog;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.reconcile.Reconcile;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +125,7 @@ class BackupIT {
         var services = services();
         var isDown = new AtomicBoolean();
         var withoutInventory = reconcile(service ->
-                isDown.get() && service.equals(Ports.INVENTORY) ? "http://localhost:1" : services.of(service));
+                isDown.get() && service.equals(ShopServices.INVENTORY) ? "http://localhost:1" : services.of(service));
 
         assertThat(withoutInventory.check()).isEqualTo(1);
         assertThatThrownBy(() -> withoutInventory.repair("restored", _ -> !isDown.getAndSet(true)))
@@ -287,7 +287,7 @@ class BackupIT {
                                     .isEmpty()
                             && PLATFORM.rows("inventory", "SELECT sku FROM item WHERE reserved > 0")
                                     .isEmpty());
-            for (var group : List.of(Ports.SAGA, Ports.INVENTORY)) {
+            for (var group : List.of(ShopServices.SAGA, ShopServices.INVENTORY)) {
                 await().atMost(TIMEOUT).until(() -> {
                     var positions = backlog.positions(group);
                     return backlog.between(positions, backlog.ends(positions.keySet())) == 0;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.supervision.Signals;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ class BrokenLinksIT {
     @Test
     void aService() throws Exception {
         anOrderWaitsFor(
-                frozen(Ports.PAYMENT),
+                frozen(ShopServices.PAYMENT),
                 new Named("payment-service does not answer", "service", "ServiceDown", "service payment-service"));
     }
 
@@ -127,7 +128,7 @@ class BrokenLinksIT {
 
     @Test
     void aTopic() throws Exception {
-        awaitCommitted(Ports.PAYMENT, PAYMENT_COMMANDS);
+        awaitCommitted(ShopServices.PAYMENT, PAYMENT_COMMANDS);
         var creation = denied("*", AclOperation.CREATE, ResourceType.TOPIC, PAYMENT_COMMANDS);
         admin.deleteTopics(List.of(PAYMENT_COMMANDS)).all().get();
 
@@ -146,7 +147,7 @@ class BrokenLinksIT {
     void aConsumer() throws Exception {
         var named = new Named(
                 "payment-service listeners DOWN .*", "consumer", "ConsumerStopped", "consumer payment-service");
-        try (var group = denied(Ports.PAYMENT, AclOperation.READ, ResourceType.GROUP, Ports.PAYMENT)) {
+        try (var group = denied(ShopServices.PAYMENT, AclOperation.READ, ResourceType.GROUP, ShopServices.PAYMENT)) {
             // A consumer reads on until the broker refuses it something, so this order may still get through.
             shop.place(CUSTOMER, "book", 1);
             assertNamed(named);
@@ -157,7 +158,7 @@ class BrokenLinksIT {
     @Test
     void aProvider() throws Exception {
         var orders = new ArrayList<String>();
-        witnesses.send(Ports.NOTIFICATION, "PUT", "/providers/PUSH/faults", "{\"failRate\": 1}");
+        witnesses.send(ShopServices.NOTIFICATION, "PUT", "/providers/PUSH/faults", "{\"failRate\": 1}");
         try {
             // The circuit opens when 12 of the last 20 calls have failed. A user's later messages wait for the first.
             for (int user = 0; user < 14; user++) {
@@ -169,7 +170,7 @@ class BrokenLinksIT {
                     "ProviderCut",
                     "provider PUSH"));
         } finally {
-            witnesses.send(Ports.NOTIFICATION, "DELETE", "/providers/PUSH/faults", "");
+            witnesses.send(ShopServices.NOTIFICATION, "DELETE", "/providers/PUSH/faults", "");
         }
 
         orders.add(shop.place(CUSTOMER, "unicorn", 1));

@@ -2,7 +2,7 @@ package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class ClassArchiveIT {
     private final Platform platform = Platform.running().secured();
 
     @ParameterizedTest
-    @ValueSource(strings = {Ports.ORDER, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER})
+    @ValueSource(strings = {ShopServices.ORDER, ShopServices.NOTIFICATION, ShopServices.DEAD_LETTER_WORKER})
     void afterARestartTheServicesWithJpaShareOneArchive(String service) throws IOException {
         assertThat(archivesOf(service)).containsExactly("order-service");
     }

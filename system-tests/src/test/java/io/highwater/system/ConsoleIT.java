@@ -14,6 +14,7 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.supervision.Signals;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -133,7 +134,7 @@ class ConsoleIT {
 
     @Test
     void aStuckSagaIsCompensatedWithAReason() throws Exception {
-        try (var _ = frozen(Ports.INVENTORY)) {
+        try (var _ = frozen(ShopServices.INVENTORY)) {
             String order = shop.place("bob", "book", 1);
             page.navigate("/orders/" + order);
             assertThat(page.locator(".steps [data-state=IN_FLIGHT]")).containsText("attempt 1 · retry or time-out in");
@@ -161,7 +162,7 @@ class ConsoleIT {
     @Test
     void anApiThatIsDownCostsOnlyItsSection() throws Exception {
         String order = shop.place("alice", "book", 1);
-        try (var _ = frozen(Ports.NOTIFICATION)) {
+        try (var _ = frozen(ShopServices.NOTIFICATION)) {
             page.navigate("/orders/" + order);
 
             assertThat(page.locator("#notifications .problem")).containsText("answer");

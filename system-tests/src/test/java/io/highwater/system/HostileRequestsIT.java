@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.directory.RunDirectory;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -58,7 +58,7 @@ class HostileRequestsIT {
         String address = "http://127.0.0.1:" + directory.ports().of(service);
         Optional<JsonNode> listed = UndescribedRoutes.of(service);
         JsonNode description = listed.isPresent() ? listed.get() : descriptionAt(address);
-        if (service.equals(Ports.INSIGHTS)) {
+        if (service.equals(ShopServices.INSIGHTS)) {
             // After a start it answers 503 until it has its state.
             var totals =
                     HttpRequest.newBuilder(URI.create(address + "/insights")).build();

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.output.Memory;
 import io.highwater.runner.supervision.Signals;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ class InsightsTrials {
             for (int kill = 0; kill < KILLS; kill++) {
                 awaitPlaced(awaitPlaced(0) + random.nextInt(1, 40));
                 LockSupport.parkNanos(random.nextLong(1_000_000_000));
-                platform.kill(Ports.INSIGHTS);
+                platform.kill(ShopServices.INSIGHTS);
                 if (kill % 2 == 1) {
                     Platform.emptyFolder(platform.directory().folder("insights").toString());
                 }
@@ -114,7 +114,7 @@ class InsightsTrials {
             assertThat(rebuild.exitCode()).isZero();
             assertThat(shop.client().insights("").at("/totals/placedCents")).isEqualTo(totals.path("placedCents"));
 
-            platform.kill(Ports.INSIGHTS);
+            platform.kill(ShopServices.INSIGHTS);
             Platform.emptyFolder(platform.directory().folder("insights").toString());
             beginNs = System.nanoTime();
             assertThat(awaitPlaced(0)).isEqualTo(all);
@@ -159,7 +159,7 @@ class InsightsTrials {
     }
 
     private long memoryMb() {
-        return Memory.of(platform.directory().handle(Ports.INSIGHTS).orElseThrow());
+        return Memory.of(platform.directory().handle(ShopServices.INSIGHTS).orElseThrow());
     }
 
     private static long secondsSince(long beginNs) {

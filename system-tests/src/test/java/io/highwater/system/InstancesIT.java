@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,8 +28,9 @@ class InstancesIT {
     @Test
     void theyShareTheWorkAndKeepEveryPromise() throws Exception {
         try (platform) {
-            String twoOfEach =
-                    Instance.SERVICES.stream().map(service -> service + "=2").collect(Collectors.joining(","));
+            String twoOfEach = Instance.scalableServices().stream()
+                    .map(service -> service + "=2")
+                    .collect(Collectors.joining(","));
             platform.up("--light", "--brokers=1", "--no-class-archives", "--scale", twoOfEach);
             assertMigratedOnce();
             awaitMembers(2);
@@ -36,13 +38,13 @@ class InstancesIT {
             pauseAndResumeBothRelays();
 
             try (var _ = new SteadyOrders(platform, 1)) {
-                run("scale", Ports.PAYMENT, "3");
+                run("scale", ShopServices.PAYMENT, "3");
                 awaitMembers(3);
                 await().atMost(PATIENCE)
                         .until(() -> platform.log("payment-service-3").contains("captured"));
-                assertThat(run("scale", Ports.PAYMENT, "2")).contains("payment-service-3 has stopped");
+                assertThat(run("scale", ShopServices.PAYMENT, "2")).contains("payment-service-3 has stopped");
             }
-            assertThat(run("logs", Ports.PAYMENT)).contains(" payment ", " payment2 ", " payment3 ");
+            assertThat(run("logs", ShopServices.PAYMENT)).contains(" payment ", " payment2 ", " payment3 ");
 
             System.out.println(run("chaos", "--seconds", "30", "--seed", "1"));
 
@@ -70,10 +72,10 @@ class InstancesIT {
                     .pollInterval(Duration.ofSeconds(1))
                     .ignoreExceptions()
                     .untilAsserted(() -> {
-                        var group = admin.describeConsumerGroups(List.of(Ports.PAYMENT))
+                        var group = admin.describeConsumerGroups(List.of(ShopServices.PAYMENT))
                                 .all()
                                 .get()
-                                .get(Ports.PAYMENT);
+                                .get(ShopServices.PAYMENT);
                         assertThat(group.type()).isEqualTo(GroupType.CONSUMER);
                         assertThat(group.members())
                                 .hasSize(count)

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class LightPlatformIT {
                             "--light",
                             "--tiered",
                             "--without",
-                            Ports.PAYMENT,
+                            ShopServices.PAYMENT,
                             "--secure",
                             "--brokers=1",
                             "--no-class-archives"))
@@ -46,7 +47,7 @@ class LightPlatformIT {
 
             var shop = Shop.of(platform);
 
-            Process payments = startByHand(platform, Ports.PAYMENT);
+            Process payments = startByHand(platform, ShopServices.PAYMENT);
             String first;
             JsonNode shipped;
             try {
@@ -54,7 +55,7 @@ class LightPlatformIT {
                         .atMost(PATIENCE)
                         .pollInterval(Duration.ofSeconds(1))
                         .ignoreExceptions()
-                        .until(() -> platform.ask(Ports.PAYMENT, "GET", "/actuator/health")
+                        .until(() -> platform.ask(ShopServices.PAYMENT, "GET", "/actuator/health")
                                         .statusCode()
                                 == 200);
                 first = shop.place("alice", "book", 1);
@@ -82,8 +83,15 @@ class LightPlatformIT {
             platform.up(
                     "--no-class-archives",
                     "--without",
-                    String.join(",", Ports.CONSOLE, Ports.INSIGHTS, Ports.NOTIFICATION, Ports.DEAD_LETTER_WORKER));
-            assertThat(platform.directory().processes()).contains(Ports.ORDER).doesNotContain(Arrangement.HOST);
+                    String.join(
+                            ",",
+                            Ports.CONSOLE,
+                            ShopServices.INSIGHTS,
+                            ShopServices.NOTIFICATION,
+                            ShopServices.DEAD_LETTER_WORKER));
+            assertThat(platform.directory().processes())
+                    .contains(ShopServices.ORDER)
+                    .doesNotContain(Arrangement.HOST);
             assertThat(shop.client().order(first)).isEqualTo(shipped);
             assertThat(history.of(first)).isNotEmpty().isEqualTo(events);
             // Its saga may have given up meanwhile.
@@ -101,7 +109,13 @@ class LightPlatformIT {
                 .containsExactly("http post /orders");
         assertThat(spans)
                 .extracting(Zipkin.Span::service)
-                .containsOnly(Ports.ORDER, Ports.RELAY, Ports.SAGA, Ports.INVENTORY, Ports.PAYMENT, Ports.NOTIFICATION);
+                .containsOnly(
+                        ShopServices.ORDER,
+                        Ports.RELAY,
+                        ShopServices.SAGA,
+                        ShopServices.INVENTORY,
+                        ShopServices.PAYMENT,
+                        ShopServices.NOTIFICATION);
         assertThat(spans)
                 .filteredOn(span -> span.name().equals("notification.deliver"))
                 .as("three events on two channels")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -50,7 +51,7 @@ class PersonalDataIT {
         shop.client().failSmsAtFirst("+" + NUMBER, 2);
         var orders = new ArrayList<>(List.of(shop.place(user, "book", 1)));
         await().atMost(TIMEOUT)
-                .until(() -> platform.log(Ports.DEAD_LETTER_WORKER).contains(user));
+                .until(() -> platform.log(ShopServices.DEAD_LETTER_WORKER).contains(user));
         // A GET renews the copy in the cache.
         await().atMost(TIMEOUT).until(() -> status("GET") == 200 && redis().contains(MAILBOX));
         assertThat(placesWith(NUMBER, MAILBOX, DEVICE))
@@ -67,7 +68,8 @@ class PersonalDataIT {
         orders.add(shop.place(user, "book", 1));
         orders.forEach(order -> shop.awaitStatus(order, "SHIPPED"));
         await().atMost(TIMEOUT)
-                .until(() -> platform.log(Ports.NOTIFICATION).contains(user + " has no channel for OrderShipped"));
+                .until(() ->
+                        platform.log(ShopServices.NOTIFICATION).contains(user + " has no channel for OrderShipped"));
         // The domain is also in the masked address.
         assertThat(placesWith(NUMBER, "@erased.example", DEVICE)).isEmpty();
         assertThat(placesWith(orders.toArray(String[]::new)))
@@ -81,7 +83,7 @@ class PersonalDataIT {
     }
 
     private int status(String method) throws IOException, InterruptedException {
-        return platform.ask(Ports.NOTIFICATION, method, preferences).statusCode();
+        return platform.ask(ShopServices.NOTIFICATION, method, preferences).statusCode();
     }
 
     private Set<String> placesWith(String... texts) throws IOException, SQLException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.directory.Addresses;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,7 +54,7 @@ class ReadmeIT {
     void itsRequestPlacesAnOrderWhoseSagaAndNotificationsAreInTheLog() throws IOException, InterruptedException {
         var post = POST.matcher(command);
         assertThat(post.matches()).as("%s is like %s", command, POST).isTrue();
-        int port = platform.directory().ports().of(Ports.ORDER);
+        int port = platform.directory().ports().of(ShopServices.ORDER);
         var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + post.group("path")))
                 .header(post.group("header"), post.group("value"))
                 .POST(BodyPublishers.ofString(post.group("body")));
@@ -111,7 +111,7 @@ class ReadmeIT {
                     noproxy = "*"
                     connect-to = "localhost:8081:localhost:%s"
                     %s
-                    """.formatted(directory.ports().of(Ports.ORDER), token));
+                    """.formatted(directory.ports().of(ShopServices.ORDER), token));
         var shell = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
         shell.environment().put("CURL_HOME", home.toString());
         Process process = shell.start();

@@ -3,6 +3,7 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,8 +22,12 @@ import tools.jackson.databind.json.JsonMapper;
 class RestPageIT {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
     private static final Path PAGE = ROOT.resolve("docs/rest.md");
-    private static final List<String> SERVICES =
-            List.of(Ports.ORDER, Ports.INVENTORY, Ports.PAYMENT, Ports.SAGA, Ports.NOTIFICATION);
+    private static final List<String> SERVICES = List.of(
+            ShopServices.ORDER,
+            ShopServices.INVENTORY,
+            ShopServices.PAYMENT,
+            ShopServices.SAGA,
+            ShopServices.NOTIFICATION);
 
     @Test
     void thePageSaysWhatTheServicesDescribe() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,25 +22,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PlatformLifecycle.class)
 class SeparationIT {
     private static final List<String> SERVICES = List.of(
-            Ports.ORDER,
-            Ports.SAGA,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.NOTIFICATION,
-            Ports.DEAD_LETTER_WORKER,
+            ShopServices.ORDER,
+            ShopServices.SAGA,
+            ShopServices.INVENTORY,
+            ShopServices.PAYMENT,
+            ShopServices.NOTIFICATION,
+            ShopServices.DEAD_LETTER_WORKER,
             Ports.RELAY,
-            Ports.INSIGHTS);
+            ShopServices.INSIGHTS);
     private static final Pattern CLIENT = Pattern.compile("client_id=\"[^\"]+\"");
 
     private final Platform platform = Platform.running();
 
     @Test
     void metrics() throws IOException, InterruptedException {
-        platform.ask(Ports.INVENTORY, "GET", "/stock");
+        platform.ask(ShopServices.INVENTORY, "GET", "/stock");
 
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(having("uri=\"/stock\"", pages("prometheus")))
-                        .containsExactly(Ports.INVENTORY));
+                        .containsExactly(ShopServices.INVENTORY));
         var pages = pages("prometheus");
         assertThat(having("highwater_relay_", pages)).containsExactly(Ports.RELAY);
         assertThat(having("hikaricp_", pages)).containsExactlyElementsOf(SERVICES.subList(0, 6));
@@ -58,7 +59,7 @@ class SeparationIT {
         var pages = pages("health");
 
         assertThat(having("\"relay\":", pages)).containsExactly(Ports.RELAY);
-        assertThat(having("\"insights\":", pages)).containsExactly(Ports.INSIGHTS);
+        assertThat(having("\"insights\":", pages)).containsExactly(ShopServices.INSIGHTS);
         assertThat(having("\"db\":", pages)).containsExactlyElementsOf(SERVICES.subList(0, 6));
     }
 

@@ -2,6 +2,7 @@ package io.highwater.system;
 
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,14 +26,14 @@ import tools.jackson.databind.json.JsonMapper;
 /// What an operator is told about a platform: by health, by metrics and by the console.
 final class Witnesses implements AutoCloseable {
     static final List<String> SERVICES = List.of(
-            Ports.ORDER,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.SAGA,
-            Ports.NOTIFICATION,
-            Ports.DEAD_LETTER_WORKER,
+            ShopServices.ORDER,
+            ShopServices.INVENTORY,
+            ShopServices.PAYMENT,
+            ShopServices.SAGA,
+            ShopServices.NOTIFICATION,
+            ShopServices.DEAD_LETTER_WORKER,
             Ports.RELAY,
-            Ports.INSIGHTS);
+            ShopServices.INSIGHTS);
 
     /// A service waits three seconds for its database before it says that it is down.
     private static final Duration PATIENCE = Duration.ofSeconds(5);

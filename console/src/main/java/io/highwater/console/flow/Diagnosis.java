@@ -55,17 +55,22 @@ public record Diagnosis(List<Stop> stops, List<String> gaps, List<String> refusi
 
     /// The sender is not on the way: its message is in its outbox.
     private static Predicate<Stop> way(String sender, String receiver) {
-        Topology.Outbox outbox = Topology.outboxOf(sender).orElseThrow();
-        String database = Topology.outboxOf(receiver).orElseThrow().name();
+        var outbox = Topology.outboxOf(sender);
         return stop -> switch (stop.link()) {
             case RELAY, BROKERS -> true;
-            case DATABASE ->
-                stop.names().contains(outbox.name()) || stop.names().contains(database);
-            case SOURCE -> stop.names().contains(outbox.name());
+            case DATABASE -> namesDatabaseOf(sender, stop) || namesDatabaseOf(receiver, stop);
+            case SOURCE -> namesDatabaseOf(sender, stop);
             // The relay keeps the order of an outbox, so each of its topics can hold up the others.
-            case TOPIC -> outbox.topics().stream().anyMatch(stop.names()::contains);
+            case TOPIC ->
+                outbox.stream().flatMap(known -> known.topics().stream()).anyMatch(stop.names()::contains);
             case SERVICE, CONSUMER -> stop.names().contains(receiver);
             case PROVIDER -> false;
         };
+    }
+
+    private static boolean namesDatabaseOf(String service, Stop stop) {
+        return Topology.outboxOf(service)
+                .filter(outbox -> stop.names().contains(outbox.name()))
+                .isPresent();
     }
 }

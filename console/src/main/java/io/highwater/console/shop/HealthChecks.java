@@ -2,11 +2,10 @@ package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.console.settings.ServiceAddresses;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Gatherers;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
@@ -23,22 +22,19 @@ public final class HealthChecks {
 
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
-    private final Map<String, String> addresses;
+    private final ServiceAddresses addresses;
     private final Instances instances;
     private final RestClient patient = client(PATIENCE);
     private final RestClient impatient = client(SHORT_PATIENCE);
 
-    HealthChecks(ConsoleSettings settings, Instances instances) {
+    HealthChecks(ServiceAddresses addresses, Instances instances) {
         this.instances = instances;
-        addresses = settings.addresses();
+        this.addresses = addresses;
     }
 
     /// Without the processes whose address is set to nothing.
     public List<String> processes() {
-        return addresses.keySet().stream()
-                .filter(name -> !addresses.getOrDefault(name, "").isBlank())
-                .sorted()
-                .toList();
+        return addresses.services();
     }
 
     /// @throws ProblemException when something answers that is no health report

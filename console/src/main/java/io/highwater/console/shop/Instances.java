@@ -1,6 +1,7 @@
 package io.highwater.console.shop;
 
 import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.console.settings.ServiceAddresses;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -19,17 +20,22 @@ import org.springframework.web.util.UriComponentsBuilder;
 @Component
 final class Instances {
     private final ConsoleSettings settings;
+    private final ServiceAddresses addresses;
     private final boolean byDns;
 
     /// @param byDns whether each IP address of a service's host is one of its instances, as in docker compose
-    Instances(ConsoleSettings settings, @Value("${highwater.console.instances-by-dns:false}") boolean byDns) {
+    Instances(
+            ConsoleSettings settings,
+            ServiceAddresses addresses,
+            @Value("${highwater.console.instances-by-dns:false}") boolean byDns) {
         this.settings = settings;
+        this.addresses = addresses;
         this.byDns = byDns;
     }
 
     /// Their root URLs, whether they answer or not. Never empty.
     List<String> of(String service) {
-        String address = settings.addresses().getOrDefault(service, "");
+        String address = addresses.of(service);
         if (address.isBlank()) {
             return List.of(address);
         }

@@ -1,5 +1,7 @@
 package io.highwater.console.shop;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import io.highwater.catalog.ServiceCatalog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Saga(
         UUID sagaId,
         String type,
-        UUID orderId,
+        @JsonAlias("orderId") String businessKey,
         String state,
         String detail,
         Instant startedAt,
@@ -26,19 +28,25 @@ public record Saga(
         @Nullable Awaiting awaiting,
         List<Step> steps,
         List<Entry> timeline,
-        @Nullable List<String> signals) {
+        @Nullable List<String> signals)
+        implements SagaIdentity {
     public static final List<String> STATES =
             List.of("RUNNING", "WAITING", "COMPENSATING", "SUSPENDED", "NEEDS_OPERATOR", "COMPLETED", "REJECTED");
 
     /// The step that it is at, and how often that was tried.
-    public record Awaiting(String step, int attempt) {}
+    public record Awaiting(
+            String step, int attempt, @Nullable String topic) {}
 
     /// One step and its progress.
     ///
     /// @param kind absent when the orchestrator lacks the saga's version
-    public record Step(String name, @Nullable String kind, String state) {
+    public record Step(
+            String name,
+            @Nullable String kind,
+            String state,
+            @Nullable String topic) {
         public String service() {
-            return isOwn() ? "saga-orchestrator" : serviceOf(name);
+            return isOwn() ? "saga-orchestrator" : serviceOf(topic);
         }
 
         private boolean isOwn() {
@@ -81,9 +89,7 @@ public record Saga(
 
     /// The service that is to reply; absent when it has ended, or is at a wait or a local step.
     public @Nullable String awaitedService() {
-        return awaiting == null || steps.stream().anyMatch(step -> step.name.equals(awaiting.step) && step.isOwn())
-                ? null
-                : serviceOf(awaiting.step);
+        return awaiting == null || awaiting.topic == null ? null : serviceOf(awaiting.topic);
     }
 
     /// Until it sends the command again, gives it up or ends its wait; absent if it will not by itself.
@@ -102,11 +108,12 @@ public record Saga(
         return state.equals("SUSPENDED");
     }
 
-    /// The orchestrator knows topics and no services. A step is named after what it changes.
-    private static String serviceOf(String step) {
-        if (step.endsWith("-stock")) {
-            return "inventory-service";
+    /// The service that reads the topic of a command. Unless `services.yml` names exactly one, the topic stands for it.
+    private static String serviceOf(@Nullable String topic) {
+        if (topic == null) {
+            return "";
         }
-        return step.endsWith("-payment") ? "payment-service" : "order-service";
+        List<String> readers = ServiceCatalog.current().readersOf(topic);
+        return readers.size() == 1 ? readers.getFirst() : topic;
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.console.shop;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
 import java.time.Duration;
@@ -61,7 +62,14 @@ public final class Sagas {
     ///
     /// @param step that it waits for
     public record Item(
-            UUID sagaId, String type, UUID orderId, String state, String step, String reason, Instant startedAt) {}
+            UUID sagaId,
+            String type,
+            @JsonAlias("orderId") String businessKey,
+            String state,
+            String step,
+            String reason,
+            Instant startedAt)
+            implements SagaIdentity {}
 
     record Decision(String operator, String reason, String step) {}
 

@@ -2,7 +2,7 @@ package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.console.settings.ServiceAddresses;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -37,11 +37,11 @@ class ServiceClients {
     private static final String RELAY = "outbox-relay";
     private static final int REMEMBERED_RELAYS = 16;
 
-    private final ConsoleSettings settings;
+    private final ServiceAddresses addresses;
     private final Instances instances;
 
-    ServiceClients(ConsoleSettings settings, Instances instances) {
-        this.settings = settings;
+    ServiceClients(ServiceAddresses addresses, Instances instances) {
+        this.addresses = addresses;
         this.instances = instances;
     }
 
@@ -76,7 +76,7 @@ class ServiceClients {
     }
 
     private <T> T client(Class<T> api, String service) {
-        String address = settings.addresses().getOrDefault(service, "");
+        String address = addresses.of(service);
         return client(
                 api,
                 service,

@@ -12,9 +12,8 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 class BrowserGuardTest {
-    private final BrowserGuard guard = new BrowserGuard(
-            Optional.empty(),
-            new ConsoleSettings("", "", "", "", "", "", "", "", Duration.ZERO, "", Set.of("shop.test"), ""));
+    private final BrowserGuard guard =
+            new BrowserGuard(Optional.empty(), new ConsoleSettings(Duration.ZERO, "", Set.of("shop.test"), ""));
 
     @ParameterizedTest
     @CsvSource(textBlock = """

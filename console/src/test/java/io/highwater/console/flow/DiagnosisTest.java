@@ -88,6 +88,7 @@ class DiagnosisTest {
         assertThat(blamed()).containsExactly("RELAY [outbox-relay]");
         assertThat(diagnosis().beforeSaga()).hasSize(1);
         assertThat(diagnosis().ofStep("order-service")).hasSize(1);
+        assertThat(diagnosis().ofStep("unlisted.commands")).hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.highwater.console.access.Operator;
 import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.console.settings.ServiceAddresses;
 import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.mock.env.MockEnvironment;
 
 /// Two relays as the runner names them: the first stands by, and the second reads.
 class InstancesTest {
@@ -34,11 +36,12 @@ class InstancesTest {
 
     InstancesTest(@TempDir Path run) throws IOException {
         Files.writeString(run.resolve("outbox-relay-2.probe"), addressOf(reader) + "/actuator/health\n");
-        var settings = new ConsoleSettings(
-                "", "", "", "", "", "", addressOf(standby), "", Duration.ZERO, "", Set.of(), run.toString());
-        var instances = new Instances(settings, false);
-        relay = new ServiceClients(settings, instances).outboxRelay();
-        health = new HealthChecks(settings, instances);
+        var settings = new ConsoleSettings(Duration.ZERO, "", Set.of(), run.toString());
+        var addresses = new ServiceAddresses(
+                new MockEnvironment().withProperty("highwater.console.outbox-relay", addressOf(standby)));
+        var instances = new Instances(settings, addresses, false);
+        relay = new ServiceClients(addresses, instances).outboxRelay();
+        health = new HealthChecks(addresses, instances);
     }
 
     @AfterEach

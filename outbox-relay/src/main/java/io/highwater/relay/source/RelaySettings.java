@@ -57,7 +57,7 @@ public record RelaySettings(
     /// The settings of one source. What is left out comes from the relay's settings or from the source's name.
     ///
     /// @param enabled whether it is read. By default it is, unless it is built in and another source has a `url`
-    /// @param builtIn marks the shop's sources in the relay's own `application.yml`
+    /// @param builtIn marks the sources that come from `services.yml`
     /// @param url     a JDBC URL with one host. It replaces `host`, `port` and `database`, and its parameters, such
     ///                as `sslmode`, go to the driver
     public record SourceSettings(

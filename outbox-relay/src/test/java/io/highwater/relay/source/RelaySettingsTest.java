@@ -3,12 +3,16 @@ package io.highwater.relay.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.relay.CatalogSources;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
@@ -90,7 +94,21 @@ class RelaySettingsTest {
 
         assertThat(sources)
                 .extracting(Source::name)
-                .containsExactly("inventory", "loyalty", "notifications", "orders", "payments", "sagas");
+                .containsSubsequence("inventory", "loyalty", "notifications", "orders", "payments", "sagas")
+                .isSubsetOf(Stream.concat(ServiceCatalog.current().databases().stream(), Stream.of("loyalty"))
+                        .toList());
+    }
+
+    @Test
+    void aConfigurationThatReplacesTheRelaysOwnHasNoSourceOfTheShop() {
+        var environment = new MockEnvironment();
+
+        new CatalogSources().postProcessEnvironment(environment, new SpringApplication());
+
+        assertThat(Binder.get(environment)
+                        .bindOrCreate("highwater.relay", RelaySettings.class)
+                        .sources())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -155,6 +173,7 @@ class RelaySettingsTest {
         new YamlPropertySourceLoader()
                 .load("defaults", new ClassPathResource("application.yml"))
                 .forEach(environment.getPropertySources()::addLast);
+        new CatalogSources().postProcessEnvironment(environment, new SpringApplication());
         return Binder.get(environment)
                 .bindOrCreate("highwater.relay", RelaySettings.class)
                 .enabledSources();

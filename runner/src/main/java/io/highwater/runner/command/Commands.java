@@ -1,5 +1,6 @@
 package io.highwater.runner.command;
 
+import io.highwater.catalog.ServiceCatalogException;
 import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class Commands {
 
     private static IExecutionExceptionHandler failure() {
         return (thrown, line, _) -> {
-            if (thrown instanceof PlatformException) {
+            if (thrown instanceof PlatformException || thrown instanceof ServiceCatalogException) {
                 line.getErr().println("highwater: " + thrown.getMessage());
                 return line.getCommandSpec().exitCodeOnExecutionException();
             }

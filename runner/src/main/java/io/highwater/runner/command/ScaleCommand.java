@@ -1,11 +1,10 @@
 package io.highwater.runner.command;
 
-import io.highwater.contracts.Topics;
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.platform.Scaling;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,16 +26,6 @@ import picocli.CommandLine.Parameters;
 final class ScaleCommand extends PlatformCommand {
     private static final int CLUSTER_TIMEOUT_MS = 5_000;
 
-    /// The topic that brings a consumer most of its work.
-    private static final Map<String, String> TOPICS = Map.of(
-            Ports.ORDER, Topics.ORDER_COMMANDS,
-            Ports.INVENTORY, Topics.INVENTORY_COMMANDS,
-            Ports.PAYMENT, Topics.PAYMENT_COMMANDS,
-            Ports.SAGA, Topics.SAGA_REPLIES,
-            Ports.NOTIFICATION, Topics.ORDERS_EVENTS,
-            Ports.INSIGHTS, Topics.ORDERS_EVENTS,
-            Ports.DEAD_LETTER_WORKER, Topics.NOTIFICATIONS_DLQ);
-
     @Parameters(
             index = "0",
             paramLabel = "SERVICE",
@@ -57,12 +46,13 @@ final class ScaleCommand extends PlatformCommand {
     public Integer call() throws InterruptedException {
         new Scaling(highwater().directory(), healthTimeout.duration(), System.out)
                 .scale(service, count, highwater().namedPorts());
+        List<String> topics = ServiceCatalog.current().get(service).reads();
         if (count == 0) {
             System.out.printf(
                     "its messages wait until './highwater scale %s 1'; sagas that wait too long give up%n", service);
-        } else if (count > 1 && TOPICS.containsKey(service)) {
-            compareWithPartitions(TOPICS.get(service));
-        } else if (count > 1) {
+        } else if (count > 1 && !topics.isEmpty()) {
+            compareWithPartitions(topics.getFirst());
+        } else if (count > 1 && service.equals(Ports.RELAY)) {
             System.out.println("one relay reads each database, and the others stand by");
         }
         return 0;

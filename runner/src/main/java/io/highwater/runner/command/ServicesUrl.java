@@ -4,6 +4,7 @@ import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.launch.LeftOut;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -33,7 +34,7 @@ final class ServicesUrl {
     void requireJoined(Highwater highwater) {
         var directory = highwater.directory();
         if (!isGiven(highwater) && directory.runner().isPresent()) {
-            LeftOut.requireJoined(directory, Set.of(Ports.CONSOLE, Ports.INSIGHTS));
+            LeftOut.requireJoined(directory, Set.of(Ports.CONSOLE, ShopServices.INSIGHTS));
         }
     }
 

@@ -2,7 +2,7 @@ package io.highwater.runner.demo;
 
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.Addresses;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,25 +46,28 @@ public final class ShopClient {
     }
 
     public JsonNode credit(String userId) throws InterruptedException {
-        return get(Ports.PAYMENT, "/customers/%s/credit".formatted(userId));
+        return get(ShopServices.PAYMENT, "/customers/%s/credit".formatted(userId));
     }
 
     public void setCredit(String userId, long limitCents) throws InterruptedException {
-        put(Ports.PAYMENT, "/customers/%s/credit".formatted(userId), Map.of("limitCents", limitCents));
+        put(ShopServices.PAYMENT, "/customers/%s/credit".formatted(userId), Map.of("limitCents", limitCents));
     }
 
     public void setStock(String sku, int onHand) throws InterruptedException {
-        put(Ports.INVENTORY, "/stock/" + sku, Map.of("onHand", onHand));
+        put(ShopServices.INVENTORY, "/stock/" + sku, Map.of("onHand", onHand));
     }
 
     /// Where the user wants to hear from the shop, by channel.
     public void choose(String userId, Map<String, ?> channels) throws InterruptedException {
-        put(Ports.NOTIFICATION, "/users/%s/preferences".formatted(userId), Map.of("channels", channels));
+        put(ShopServices.NOTIFICATION, "/users/%s/preferences".formatted(userId), Map.of("channels", channels));
     }
 
     /// Lets the SMS stand-in fail for the first attempts of each message to this number.
     public void failSmsAtFirst(String number, int attempts) throws InterruptedException {
-        put(Ports.NOTIFICATION, "/providers/SMS/faults", Map.of("recipient", number, "failFirstAttempts", attempts));
+        put(
+                ShopServices.NOTIFICATION,
+                "/providers/SMS/faults",
+                Map.of("recipient", number, "failFirstAttempts", attempts));
     }
 
     /// Places an order under a trace of our own choosing, so that it can be followed through the logs. Without an
@@ -74,7 +77,7 @@ public final class ShopClient {
         String body = """
             {"userId": "%s", "lines": [{"sku": "%s", "quantity": %s}]}
             """.formatted(userId, sku, quantity);
-        var request = HttpRequest.newBuilder(uri(Ports.ORDER, "/orders"))
+        var request = HttpRequest.newBuilder(uri(ShopServices.ORDER, "/orders"))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", idempotencyKey.toString())
                 .header("traceparent", "00-%s-%s-01".formatted(traceId, traceId.substring(16)))
@@ -83,58 +86,60 @@ public final class ShopClient {
     }
 
     public JsonNode order(String orderId) throws InterruptedException {
-        return get(Ports.ORDER, "/orders/" + orderId);
+        return get(ShopServices.ORDER, "/orders/" + orderId);
     }
 
     /// The customer returns a shipped order.
     public JsonNode sendBack(String orderId) throws InterruptedException {
-        var request = HttpRequest.newBuilder(uri(Ports.ORDER, "/orders/%s/return".formatted(orderId)))
+        var request = HttpRequest.newBuilder(uri(ShopServices.ORDER, "/orders/%s/return".formatted(orderId)))
                 .POST(BodyPublishers.noBody());
         return send(request, 202);
     }
 
     /// The customer cancels an order; whether it was early enough shows in its end.
     public void cancel(String orderId) throws InterruptedException {
-        var request = HttpRequest.newBuilder(uri(Ports.ORDER, "/orders/%s/cancel".formatted(orderId)))
+        var request = HttpRequest.newBuilder(uri(ShopServices.ORDER, "/orders/%s/cancel".formatted(orderId)))
                 .POST(BodyPublishers.noBody());
         send(request, 202, 409);
     }
 
     /// What was set aside for an order, and what became of it.
     public JsonNode reservation(String orderId) throws InterruptedException {
-        return get(Ports.INVENTORY, "/reservations/" + orderId);
+        return get(ShopServices.INVENTORY, "/reservations/" + orderId);
     }
 
     public JsonNode stock(String sku) throws InterruptedException {
-        return get(Ports.INVENTORY, "/stock/" + sku);
+        return get(ShopServices.INVENTORY, "/stock/" + sku);
     }
 
     /// The saga of an order with its timeline, or an empty object while there is none.
     public JsonNode saga(String orderId) throws InterruptedException {
-        List<JsonNode> found = items(get(Ports.SAGA, "/sagas?orderId=" + orderId));
+        List<JsonNode> found = items(get(ShopServices.SAGA, "/sagas?orderId=" + orderId));
         return found.isEmpty()
                 ? json.createObjectNode()
-                : get(Ports.SAGA, "/sagas/" + found.getFirst().path("sagaId").asString());
+                : get(
+                        ShopServices.SAGA,
+                        "/sagas/" + found.getFirst().path("sagaId").asString());
     }
 
     public List<JsonNode> deliveries(String orderId) throws InterruptedException {
-        return items(get(Ports.NOTIFICATION, "/notifications?orderId=" + orderId));
+        return items(get(ShopServices.NOTIFICATION, "/notifications?orderId=" + orderId));
     }
 
     /// Whether a saga still runs or compensates.
     public boolean hasMovingSagas() throws InterruptedException {
-        return !items(get(Ports.SAGA, "/sagas?state=RUNNING,COMPENSATING&limit=1"))
+        return !items(get(ShopServices.SAGA, "/sagas?state=RUNNING,COMPENSATING&limit=1"))
                 .isEmpty();
     }
 
     /// @param path below `/insights` of order-insights
     public JsonNode insights(String path) throws InterruptedException {
-        return get(Ports.INSIGHTS, "/insights" + path);
+        return get(ShopServices.INSIGHTS, "/insights" + path);
     }
 
     /// Returns the number of the generation that is being built.
     public int rebuildInsights(boolean evenIfTruncated) throws InterruptedException {
-        var request = HttpRequest.newBuilder(uri(Ports.INSIGHTS, "/insights/rebuild?force=" + evenIfTruncated))
+        var request = HttpRequest.newBuilder(uri(ShopServices.INSIGHTS, "/insights/rebuild?force=" + evenIfTruncated))
                 .POST(BodyPublishers.noBody());
         JsonNode answer = send(request, 202, 409);
         if (answer.has("detail")) {

@@ -4,6 +4,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -56,12 +57,12 @@ public interface Addresses {
     /// as they usually are.
     static Addresses at(String url) {
         String root = url.replaceAll("/+$", "");
-        URI uri = parse(root.replace("{service}", Ports.ORDER), url);
+        URI uri = parse(root.replace("{service}", ShopServices.ORDER), url);
         if (root.contains("{service}")) {
             return service -> root.replace("{service}", service);
         }
         Ports usual = Ports.of(0, Map.of());
-        int distance = uri.getPort() < 0 ? 0 : uri.getPort() - usual.of(Ports.ORDER);
+        int distance = uri.getPort() < 0 ? 0 : uri.getPort() - usual.of(ShopServices.ORDER);
         return service -> "%s://%s:%s".formatted(uri.getScheme(), uri.getHost(), usual.of(service) + distance);
     }
 

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each process's
@@ -181,7 +181,7 @@ public record RunDirectory(Path root) {
         properties
                 .stringPropertyNames()
                 .forEach(name -> given.put(name, Integer.valueOf(properties.getProperty(name))));
-        return Ports.of(0, given, Ports.brokersIn(given)).withBootstrapServers(Objects.toString(bootstrapServers, ""));
+        return Ports.remembered(given).withBootstrapServers(Objects.toString(bootstrapServers, ""));
     }
 
     public void writeArrangement(Arrangement arrangement) {
@@ -198,8 +198,10 @@ public record RunDirectory(Path root) {
         String without = properties.getProperty("without", "");
         return new Arrangement(
                 Boolean.parseBoolean(properties.getProperty("light")),
-                without.isEmpty() ? Set.of() : Set.of(without.split(",")),
-                Instance.SERVICES.stream()
+                Stream.of(without.split(","))
+                        .filter(Arrangement.applications()::contains)
+                        .collect(Collectors.toSet()),
+                Instance.scalableServices().stream()
                         .filter(properties::containsKey)
                         .collect(Collectors.toMap(
                                 service -> service, service -> Integer.valueOf(properties.getProperty(service)))));

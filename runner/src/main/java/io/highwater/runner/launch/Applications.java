@@ -1,5 +1,6 @@
 package io.highwater.runner.launch;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.launch.ProcessSpec.Kind;
 import io.highwater.runner.secure.ProcessSettings;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /// How the platform's applications run: each in a JVM of its own, or all in one.
 public final class Applications {
@@ -24,29 +24,7 @@ public final class Applications {
     private static final String RUN_DIRECTORY = "HIGHWATER_CONSOLE_RUN_DIRECTORY";
     private static final String RELAY_MEMORY = "HIGHWATER_RELAY_ENGINE_MEMORY";
 
-    /// What a person opens.
-    private static final Map<String, String> PAGES = Map.of(
-            Ports.ORDER, "/orders?userId=alice",
-            Ports.INVENTORY, "/stock",
-            Ports.PAYMENT, "/customers/alice/credit",
-            Ports.SAGA, "/sagas",
-            Ports.NOTIFICATION, "/notifications?userId=alice",
-            Ports.DEAD_LETTER_WORKER, HEALTH,
-            Ports.RELAY, "/actuator/relay",
-            Ports.INSIGHTS, "/insights");
-
-    private static final Map<String, String> DATABASES = Map.of(
-            Ports.ORDER,
-            "orders",
-            Ports.SAGA,
-            "sagas",
-            Ports.INVENTORY,
-            "inventory",
-            Ports.PAYMENT,
-            "payments",
-            Ports.NOTIFICATION,
-            "notifications");
-
+    private final ServiceCatalog catalog = ServiceCatalog.current();
     private final Installation installation;
     private final Ports ports;
     private final SharedSettings settings;
@@ -63,23 +41,13 @@ public final class Applications {
         this.java = new JavaCommand(installation, settings);
     }
 
-    /// The name of an application's module and jar.
-    static String programOf(String name) {
-        return name.equals(Ports.DEAD_LETTER_WORKER) ? Ports.NOTIFICATION : name;
-    }
-
-    /// The database whose outbox an application creates.
-    public static Optional<String> databaseOf(String name) {
-        return Optional.ofNullable(DATABASES.get(name));
-    }
-
     List<ProcessSpec> processes(Arrangement arrangement) {
         var processes = new ArrayList<ProcessSpec>();
         if (!arrangement.hosted().isEmpty()) {
             processes.add(together(arrangement.hosted()));
         }
-        for (String name : Arrangement.APPLICATIONS) {
-            if (arrangement.without().contains(name)) {
+        for (String name : Arrangement.applications()) {
+            if (arrangement.isLeftOut(name)) {
                 processes.add(leftOut(alone(name)));
             } else if (!arrangement.light() && !arrangement.instancesOf(name).isEmpty()) {
                 processes.add(alone(name));
@@ -111,7 +79,7 @@ public final class Applications {
                 },
                 environment,
                 Health.http(port, "/health"),
-                "http://localhost:" + port + "/connectors?expand=status");
+                "http://localhost:" + port + catalog.get(Ports.CONNECT).page());
     }
 
     private ProcessSpec alone(String name) {
@@ -131,13 +99,13 @@ public final class Applications {
                     // The console has little work, and huge pages and C2 take memory.
                     var command = isConsole ? java.plain(name, name) : java.tuned("service", name);
                     command.add(temporaryFolder());
-                    command.addAll(classes.arguments(programOf(name)));
+                    command.addAll(classes.arguments(catalog.get(name).module()));
                     command.addAll(arguments(name));
                     return command;
                 },
                 isConsole ? consoleEnvironment(instance) : environment(instance),
                 Health.http(port, HEALTH),
-                "http://localhost:" + port + PAGES.getOrDefault(name, ""));
+                "http://localhost:" + port + catalog.get(name).page());
     }
 
     /// With all of its settings as variables, which hold in any working directory.
@@ -148,9 +116,10 @@ public final class Applications {
                 RUN_DIRECTORY, installation.directory().folder("run").toString());
         secrets.file(ProcessSettings.of(name))
                 .ifPresent(file -> environment.put("SPRING_CONFIG_ADDITIONALLOCATION", "file:" + file));
-        if (name.equals(Ports.DEAD_LETTER_WORKER)) {
-            environment.put("HIGHWATER_NOTIFICATION_MODE", "dead-letter-worker");
-        }
+        catalog.get(name)
+                .settings()
+                .forEach((key, value) ->
+                        environment.put(key.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT), value));
         return new ProcessSpec(
                 name,
                 Kind.LEFT_OUT,
@@ -182,7 +151,7 @@ public final class Applications {
         command.add(temporaryFolder());
         command.addAll(launcher.arguments(Arrangement.HOST));
         for (String name : names) {
-            command.add(launcher.jar(programOf(name)).toString());
+            command.add(launcher.jar(catalog.get(name).module()).toString());
             command.add(installation.directory().log(name).toString());
             command.add("--server.port=" + ports.of(name));
             command.addAll(arguments(name));
@@ -201,18 +170,16 @@ public final class Applications {
             // Relative to the working directory: Spring would split a path with a comma.
             arguments.add("--spring.config.additional-location=file:../secrets/" + ProcessSettings.of(name));
         }
-        if (name.equals(Ports.DEAD_LETTER_WORKER)) {
-            arguments.add("--highwater.notification.mode=dead-letter-worker");
-        }
+        catalog.get(name).settings().forEach((key, value) -> arguments.add("--" + key + "=" + value));
         return arguments;
     }
 
     private Map<String, String> consoleEnvironment(Instance console) {
         Map<String, String> environment = environment(console);
-        for (String service : PAGES.keySet()) {
-            String setting = service.replace('-', '_').toUpperCase(Locale.ROOT);
+        for (String service : Arrangement.applications()) {
             environment.put(
-                    "HIGHWATER_CONSOLE_" + setting, Addresses.local(ports).of(service));
+                    SharedSettings.variable("HIGHWATER_CONSOLE_", service),
+                    Addresses.local(ports).of(service));
         }
         // Every process works in that folder.
         environment.put(RUN_DIRECTORY, ".");

@@ -1,12 +1,12 @@
 package io.highwater.runner.launch;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /// Where the built programs are. The runner's own jar tells: it lies in `runner/target` of a checkout, or in
 /// `programs` of an unpacked archive, with all other programs beside it.
@@ -16,16 +16,6 @@ import java.util.List;
 /// @param classArchives whether missing class archives are written
 public record Installation(Path root, RunDirectory directory, boolean classArchives) {
     private static final String PROGRAMS = "programs";
-    static final List<String> SERVICES = List.of(
-            Ports.CONSOLE,
-            Ports.ORDER,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.SAGA,
-            Ports.NOTIFICATION,
-            Ports.RELAY,
-            Ports.INSIGHTS,
-            Ports.CONNECT);
 
     public Installation(Path root, RunDirectory directory) {
         this(root, directory, true);
@@ -57,7 +47,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         if (withBroker) {
             brokerJar();
         }
-        SERVICES.forEach(this::serviceJar);
+        ServiceCatalog.current().modules().forEach(this::serviceJar);
         databaseScript();
         postgresSettings();
         redisSettings();

@@ -1,5 +1,6 @@
 package io.highwater.runner.launch;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.program.ClassArchive;
 import io.highwater.runner.program.Program;
@@ -20,19 +21,18 @@ import java.util.function.Consumer;
 ///
 /// Thread-safety: safe.
 public record Launcher(Installation installation) {
-    /// The services that have an archive. Those with JPA share the first, which therefore gains most.
-    private static final List<String> TRAINERS =
-            List.of(Ports.ORDER, Ports.SAGA, Ports.RELAY, Ports.INSIGHTS, Ports.CONSOLE, Arrangement.HOST);
-
     /// The last arguments of `java`.
     ///
     /// @param service the name of its jar, or [Arrangement#HOST]
     List<String> arguments(String service) {
         try {
             Program program = program(service);
-            String trainer = TRAINERS.contains(service) ? service : Ports.ORDER;
+            if (service.equals(Ports.CONNECT)) {
+                return program.arguments();
+            }
+            String trainer = trainerOf(service);
             ClassArchive archive = archive(trainer);
-            if (archive.exists() && program.includes(program(trainer))) {
+            if (archive.exists()) {
                 return archive.running(program);
             }
             return service.equals(trainer) && writesArchives()
@@ -80,9 +80,12 @@ public record Launcher(Installation installation) {
     /// All are read at once, because a service that is killed begins its list anew.
     private Map<String, String> listsForMissingArchives(List<String> running) throws IOException {
         var lists = new LinkedHashMap<String, String>();
-        for (String trainer : TRAINERS) {
+        for (String trainer : running) {
+            boolean isProgram =
+                    trainer.equals(Arrangement.HOST) || applicationModules().contains(trainer);
             if (writesArchives()
-                    && running.contains(trainer)
+                    && isProgram
+                    && trainerOf(trainer).equals(trainer)
                     && !archive(trainer).exists()) {
                 lists.put(trainer, Files.readString(classList(trainer)));
             }
@@ -92,10 +95,32 @@ public record Launcher(Installation installation) {
 
     private void removeOutdatedPrograms() throws IOException {
         var current = new ArrayList<Program>();
-        for (String service : Installation.SERVICES) {
+        for (String service : ServiceCatalog.current().modules()) {
             current.add(program(service));
         }
         programs().keepOnly(current);
+    }
+
+    /// The program whose archive another one uses: the first whose libraries it has too. So those with JPA share one.
+    private String trainerOf(String service) throws IOException {
+        Program program = program(service);
+        for (String other : applicationModules()) {
+            if (javaOptions(other).equals(javaOptions(service)) && program.includes(program(other))) {
+                return other;
+            }
+        }
+        return service;
+    }
+
+    private static List<String> applicationModules() {
+        return ServiceCatalog.current().modules().stream()
+                .filter(module -> !module.equals(Ports.CONNECT))
+                .toList();
+    }
+
+    private Path javaOptions(String service) {
+        return installation.javaOptions(
+                List.of(Ports.CONSOLE, Arrangement.HOST).contains(service) ? service : "service");
     }
 
     private boolean writesArchives() {
@@ -107,8 +132,7 @@ public record Launcher(Installation installation) {
                 trainer,
                 program(trainer),
                 installation.java(),
-                installation.javaOptions(
-                        List.of(Ports.CONSOLE, Arrangement.HOST).contains(trainer) ? trainer : "service"),
+                javaOptions(trainer),
                 installation.cache().resolve("class-archives"));
     }
 
@@ -123,8 +147,8 @@ public record Launcher(Installation installation) {
     /// With every application on its class path, so that one archive serves whichever are left out.
     private Program host() throws IOException {
         var applications = new LinkedHashSet<Program>();
-        for (String name : Arrangement.APPLICATIONS) {
-            applications.add(program(Applications.programOf(name)));
+        for (String module : applicationModules()) {
+            applications.add(program(module));
         }
         return Program.hosting(installation.hostJar(), "io.highwater.host.ApplicationHost", List.copyOf(applications));
     }

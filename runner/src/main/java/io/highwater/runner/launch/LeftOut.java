@@ -1,5 +1,6 @@
 package io.highwater.runner.launch;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
@@ -64,13 +65,14 @@ public record LeftOut(RunDirectory directory, String name) {
     }
 
     public String howToStart() {
+        var service = ServiceCatalog.current().get(name);
         return """
-            %s is left out; run its main class in an IDE, or: mvn -Punchecked -pl %s -am spring-boot:run
+            %s is left out; run its main class in an IDE, or: mvn %sspring-boot:run
             %sit needs variables: (set -a; . %s; mvn ...)
             """.formatted(
                         name,
-                        Applications.programOf(name),
-                        List.of(Ports.DEAD_LETTER_WORKER, Ports.CONSOLE).contains(name)
+                        service.external() ? "" : "-Punchecked -pl %s -am ".formatted(service.module()),
+                        name.equals(Ports.CONSOLE) || !service.settings().isEmpty()
                                 ? ""
                                 : "with other ports, data or brokers, or with --secure or traces, ",
                         quoted(variables().toString()));

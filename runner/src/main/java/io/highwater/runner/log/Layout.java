@@ -1,5 +1,7 @@
 package io.highwater.runner.log;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.log.Line.Kind;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -30,16 +32,7 @@ public record Layout(boolean coloured, ZoneId zone) {
     private static final int CYAN = 36;
     private static final List<Integer> ORDER_COLOURS = List.of(GREEN, YELLOW, BLUE, MAGENTA, CYAN);
 
-    private static final Map<String, Label> LABELS = Map.of(
-            "order-service", new Label("order", CYAN),
-            "saga-orchestrator", new Label("saga", MAGENTA),
-            "inventory-service", new Label("inventory", GREEN),
-            "payment-service", new Label("payment", YELLOW),
-            "notification-service", new Label("notification", BLUE),
-            "notification-dead-letter-worker", new Label("dead-letters", BLUE),
-            "outbox-relay", new Label("relay", BOLD),
-            "order-insights", new Label("insights", BOLD),
-            "connect-worker", new Label("connect", BOLD));
+    private static final List<Integer> DATABASE_COLOURS = List.of(CYAN, GREEN, YELLOW, MAGENTA, BLUE);
 
     private record Label(String name, int colour) {}
 
@@ -87,12 +80,18 @@ public record Layout(boolean coloured, ZoneId zone) {
 
     /// A further instance adds only its number, for which the longest labels have room: `saga2`.
     private static Label label(Line line) {
+        var catalog = ServiceCatalog.current();
         var instance = NUMBERED.matcher(line.process());
-        Label first = instance.matches() ? LABELS.get(instance.group(1)) : null;
-        if (first != null) {
-            return new Label(first.name + instance.group(2), first.colour);
-        }
-        return LABELS.getOrDefault(line.process(), new Label(line.process(), BOLD));
+        boolean isNumbered = instance.matches();
+        return catalog.find(isNumbered ? instance.group(1) : line.process())
+                .map(service -> new Label(service.label() + (isNumbered ? instance.group(2) : ""), colour(service)))
+                .orElse(new Label(line.process(), BOLD));
+    }
+
+    /// Services that share a database share a colour.
+    private static int colour(ServiceDefinition service) {
+        int index = ServiceCatalog.current().databases().indexOf(service.database());
+        return index < 0 ? BOLD : DATABASE_COLOURS.get(index % DATABASE_COLOURS.size());
     }
 
     private String paint(int colour, String text) {

@@ -43,7 +43,7 @@ public final class Status {
             }
         }
         Arrangement arrangement = directory.arrangement();
-        for (String service : Instance.SERVICES) {
+        for (String service : Instance.scalableServices()) {
             if (arrangement.instancesOf(service).isEmpty()) {
                 out.printf(LINE, service, "stopped", "", "'./highwater scale %s 1' starts it".formatted(service));
             }

@@ -17,12 +17,15 @@ import io.highwater.runner.output.Narrator;
 import io.highwater.runner.output.Status;
 import io.highwater.runner.postgres.ConnectSlot;
 import io.highwater.runner.postgres.DatabaseScript;
+import io.highwater.runner.postgres.ServiceDatabases;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.supervision.Signals;
 import io.highwater.runner.supervision.Startup;
 import io.highwater.runner.supervision.Supervisor;
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.SharedSettings;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
@@ -235,7 +238,8 @@ public final class Platform {
 
     private String whatToTry() {
         boolean needsToken = new Tokens(directory.secrets()).areNeeded();
-        String leftOut = arrangement.without().stream()
+        String leftOut = Arrangement.applications().stream()
+                .filter(arrangement::isLeftOut)
                 .sorted()
                 .map(name -> new LeftOut(directory, name).howToStart())
                 .collect(Collectors.joining());
@@ -247,7 +251,7 @@ public final class Platform {
                 """.formatted(
                                 needsToken ? "requests need a token: TOKEN=$(./highwater token)\n" : "",
                                 ports.of(Ports.CONSOLE),
-                                ports.of(Ports.ORDER),
+                                ports.of(ShopServices.ORDER),
                                 needsToken ? " -H \"Authorization: Bearer $TOKEN\"" : "");
     }
 
@@ -268,6 +272,7 @@ public final class Platform {
     /// Returns false if it was asked to stop.
     private boolean startAll(Supervisor supervisor, Startup startup) throws InterruptedException {
         var plan = new Processes(installation, ports);
+        SharedSettings.overrides().forEach(startup::say);
         plan.writeSecrets();
         plan.all(arrangement).stream()
                 .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
@@ -281,6 +286,11 @@ public final class Platform {
                 ports.of(Ports.POSTGRES), directory.secrets().postgresLogin(), installation.databaseScript())) {
             startup.say("created the databases");
         }
+        ServiceDatabases.createMissing(
+                        ports.of(Ports.POSTGRES),
+                        directory.secrets().postgresLogin(),
+                        directory.secrets().isSecured())
+                .forEach(database -> startup.say("created the database " + database));
         if (directory.secrets().isSecured()) {
             plan.createUsers();
             startup.say(

@@ -8,6 +8,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.demo.Persistence;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -45,8 +46,13 @@ final class LedgerClient {
     /// Throws unless every service that an order passes answers, and has its database.
     void requireServices() throws InterruptedException {
         var complaints = new ArrayList<String>();
-        for (var service :
-                List.of(Ports.ORDER, Ports.INVENTORY, Ports.PAYMENT, Ports.SAGA, Ports.NOTIFICATION, Ports.RELAY)) {
+        for (var service : List.of(
+                ShopServices.ORDER,
+                ShopServices.INVENTORY,
+                ShopServices.PAYMENT,
+                ShopServices.SAGA,
+                ShopServices.NOTIFICATION,
+                Ports.RELAY)) {
             try {
                 // A source of the relay may be paused for the restore.
                 read(

@@ -11,7 +11,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.reconcile.rules.LogRecord;
 import io.highwater.runner.reconcile.rules.Setting;
 import io.highwater.runner.reconcile.rules.Subject;
-import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -64,8 +64,8 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
                 var groups = new Backlog(admin, cluster);
                 var consumer =
                         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            var ofSagas = groups.positions(Ports.SAGA);
-            var ofInventory = groups.positions(Ports.INVENTORY);
+            var ofSagas = groups.positions(ShopServices.SAGA);
+            var ofInventory = groups.positions(ShopServices.INVENTORY);
             var skipped = new TreeMap<String, Long>();
             read(new Scan(consumer, TIMEOUT), record -> {
                 try {

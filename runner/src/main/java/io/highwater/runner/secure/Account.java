@@ -1,12 +1,12 @@
 package io.highwater.runner.secure;
 
-import io.highwater.contracts.Topics;
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.kafka.redrive.DeadLetterTopics;
 import io.highwater.runner.topology.Ports;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -18,88 +18,62 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// What one process may do. Its name is also that of its Kafka user and of its consumer group.
-///
-/// @param role     its user in PostgreSQL, which owns the database of that name; empty for a process without one
-/// @param reads    the topics that it consumes; it may write their dead letters
-/// @param declares the topics of its outbox; it may create them, and only the relay may write them
-record Account(String process, String role, List<String> reads, List<String> declares) {
-    private static final List<String> OF_NOTIFICATIONS = List.of(Topics.NOTIFICATIONS_DLQ, Topics.NOTIFICATIONS_PARKED);
-
-    static final List<Account> ALL = List.of(
-            new Account(Ports.ORDER, "orders", List.of(Topics.ORDER_COMMANDS), List.of(Topics.ORDERS_EVENTS)),
-            new Account(
-                    Ports.INVENTORY,
-                    "inventory",
-                    List.of(Topics.INVENTORY_COMMANDS, Topics.ORDERS_EVENTS),
-                    List.of(Topics.INVENTORY_EVENTS, Topics.SAGA_REPLIES)),
-            new Account(
-                    Ports.PAYMENT,
-                    "payments",
-                    List.of(Topics.PAYMENT_COMMANDS),
-                    List.of(Topics.PAYMENT_EVENTS, Topics.SAGA_REPLIES)),
-            new Account(
-                    Ports.SAGA,
-                    "sagas",
-                    List.of(Topics.ORDERS_EVENTS, Topics.SAGA_REPLIES),
-                    List.of(Topics.ORDER_COMMANDS, Topics.INVENTORY_COMMANDS, Topics.PAYMENT_COMMANDS)),
-            new Account(Ports.NOTIFICATION, "notifications", List.of(Topics.ORDERS_EVENTS), OF_NOTIFICATIONS),
-            new Account(Ports.DEAD_LETTER_WORKER, "notifications", List.of(Topics.NOTIFICATIONS_DLQ), OF_NOTIFICATIONS),
-            new Account(
-                    Ports.RELAY,
-                    "relay",
-                    List.of(),
-                    List.of("outbox_quarantine", "outbox_quarantine_decisions", "__outbox_positions")),
-            new Account(Ports.CONSOLE, "", List.of(), List.of()),
-            new Account(Ports.INSIGHTS, "", List.of(Topics.ORDERS_EVENTS), List.of()),
-            new Account(Ports.CONNECT, "relay", List.of(Topics.ORDERS_EVENTS), List.of()));
-
-    /// Kafka Streams and Kafka Connect name their topics, groups and transactions themselves, with these prefixes.
-    private static final Map<String, String> PREFIXES =
-            Map.of(Ports.INSIGHTS, "order-insights-", Ports.CONNECT, "connect-");
+/// It may write the dead letters of the topics that it reads. It may create the topics of its
+/// outbox, and only the relay
+/// may write them.
+record Account(ServiceDefinition service) {
+    static List<Account> all() {
+        return ServiceCatalog.current().services().stream().map(Account::new).toList();
+    }
 
     static List<Account> inPostgres() {
-        return ALL.stream().filter(account -> !account.role.isEmpty()).toList();
+        return all().stream().filter(account -> !account.role().isEmpty()).toList();
     }
 
+    String process() {
+        return service.name();
+    }
+
+    /// Its user in PostgreSQL; empty for a process without one.
+    String role() {
+        return isRelay() ? "relay" : service.database();
+    }
+
+    /// Whether it streams outboxes.
     boolean isRelay() {
-        return role.equals("relay");
-    }
-
-    boolean usesRedis() {
-        return role.equals("notifications");
+        return List.of(Ports.RELAY, Ports.CONNECT).contains(process());
     }
 
     Set<AclBinding> acls() {
         var acls = new LinkedHashSet<AclBinding>();
-        declares.forEach(topic -> acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.DESCRIBE)));
-        for (String topic : reads) {
+        service.writes().forEach(topic -> acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.DESCRIBE)));
+        for (String topic : service.reads()) {
             acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.READ));
             acls.addAll(onTopic(
                     topic + DeadLetterTopics.SUFFIX,
                     AclOperation.CREATE,
                     AclOperation.WRITE,
                     AclOperation.DESCRIBE_CONFIGS));
-            acls.add(allow(new ResourcePattern(ResourceType.GROUP, process, PatternType.LITERAL), AclOperation.READ));
+            acls.add(allow(new ResourcePattern(ResourceType.GROUP, process(), PatternType.LITERAL), AclOperation.READ));
         }
-        if (PREFIXES.containsKey(process)) {
+        if (!service.prefix().isEmpty()) {
             for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
-                acls.add(allow(
-                        new ResourcePattern(type, PREFIXES.get(process), PatternType.PREFIXED), AclOperation.ALL));
+                acls.add(allow(new ResourcePattern(type, service.prefix(), PatternType.PREFIXED), AclOperation.ALL));
             }
         }
-        if (process.equals(Ports.RELAY)) {
-            ALL.stream()
-                    .flatMap(account -> account.declares.stream())
+        if (process().equals(Ports.RELAY)) {
+            all().stream()
+                    .flatMap(account -> account.service.writes().stream())
                     .forEach(topic -> acls.addAll(
                             onTopic(topic, AclOperation.WRITE, AclOperation.READ, AclOperation.DESCRIBE_CONFIGS)));
             for (String kept : List.of("outbox_quarantine", "outbox_quarantine_decisions")) {
                 acls.addAll(onTopic(kept, AclOperation.ALTER_CONFIGS, AclOperation.DESCRIBE_CONFIGS));
             }
             acls.add(allow(
-                    new ResourcePattern(ResourceType.TRANSACTIONAL_ID, process + "-", PatternType.PREFIXED),
+                    new ResourcePattern(ResourceType.TRANSACTIONAL_ID, process() + "-", PatternType.PREFIXED),
                     AclOperation.WRITE));
         }
-        if (process.equals(Ports.CONSOLE)) {
+        if (process().equals(Ports.CONSOLE)) {
             acls.addAll(ofConsole());
         }
         return acls;
@@ -117,8 +91,8 @@ record Account(String process, String role, List<String> reads, List<String> dec
         for (String audit : List.of("console_audit", DeadLetterTopics.AUDIT)) {
             acls.addAll(onTopic(audit, AclOperation.CREATE, AclOperation.WRITE));
         }
-        ALL.stream()
-                .flatMap(account -> account.reads.stream())
+        all().stream()
+                .flatMap(account -> account.service.reads().stream())
                 .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));
         return acls;
     }
@@ -130,6 +104,6 @@ record Account(String process, String role, List<String> reads, List<String> dec
 
     private AclBinding allow(ResourcePattern pattern, AclOperation operation) {
         return new AclBinding(
-                pattern, new AccessControlEntry("User:" + process, "*", operation, AclPermissionType.ALLOW));
+                pattern, new AccessControlEntry("User:" + process(), "*", operation, AclPermissionType.ALLOW));
     }
 }

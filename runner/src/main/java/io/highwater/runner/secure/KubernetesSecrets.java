@@ -40,8 +40,8 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
                     Ports.POSTGRES,
                     Map.of("password", secrets.password("postgres.postgres").getBytes(UTF_8)));
         }
-        for (Account account : Account.ALL) {
-            if (!account.process().equals(Ports.CONNECT)) {
+        for (Account account : Account.all()) {
+            if (!account.process().equals(Ports.CONNECT) && !account.service().external()) {
                 publish(account.process(), List.of(ProcessSettings.of(account.process())));
             }
         }

@@ -43,7 +43,7 @@ public record ProcessSettings(Secrets secrets, List<String> listeners) {
                 secrets.write(BROKER, broker());
             }
         }
-        for (Account account : Account.ALL) {
+        for (Account account : Account.all()) {
             if (secrets.isSecured() || isExposed) {
                 secrets.write(of(account.process()), service(account));
             } else {
@@ -71,7 +71,7 @@ public record ProcessSettings(Secrets secrets, List<String> listeners) {
         if (account.process().equals(Ports.CONNECT)) {
             settings.put("highwater.connect.password", secrets.password("connect"));
         }
-        if (account.usesRedis()) {
+        if (account.service().redis()) {
             settings.put("spring.data.redis.password", secrets.password("redis"));
         }
         if (!listeners.isEmpty()) {

@@ -40,7 +40,7 @@ public record Secrets(Path folder) {
     public void generatePasswords() {
         var passwords = new TreeMap<>(isSecured() ? properties(PASSWORDS) : Map.<String, String>of());
         var names = new ArrayList<>(List.of("redis", "authority", "connect", "kafka." + ADMIN, "postgres.postgres"));
-        Account.ALL.forEach(account -> names.add("kafka." + account.process()));
+        Account.all().forEach(account -> names.add("kafka." + account.process()));
         Account.inPostgres().forEach(account -> names.add("postgres." + account.role()));
         var random = new SecureRandom();
         for (String name : names) {

@@ -2,6 +2,7 @@ package io.highwater.runner.secure;
 
 import io.highwater.kafka.Complaint;
 import io.highwater.runner.PlatformException;
+import io.highwater.runner.postgres.ServiceDatabases;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -27,12 +28,12 @@ public record Users(Secrets secrets) {
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS);
         try (var admin = Admin.create(client)) {
             // First, so that a service that is already waiting never logs in without its rights.
-            admin.createAcls(Account.ALL.stream()
+            admin.createAcls(Account.all().stream()
                             .flatMap(account -> account.acls().stream())
                             .toList())
                     .all()
                     .get();
-            admin.alterUserScramCredentials(Account.ALL.stream()
+            admin.alterUserScramCredentials(Account.all().stream()
                             .<UserScramCredentialAlteration>map(account -> new UserScramCredentialUpsertion(
                                     account.process(), scram, secrets.password("kafka." + account.process())))
                             .toList())
@@ -44,19 +45,21 @@ public record Users(Secrets secrets) {
         }
     }
 
-    /// Gives every role its password, and closes each database to all but its owner and the relay.
+    /// Creates the databases of new services, gives every role its password, and closes each database to all but its
+    /// owner and the relay.
     ///
     /// @param address       `host:port`
     /// @param firstPassword that of the super user before the platform was secured
     public void inPostgres(String address, String firstPassword) {
         try (var connection = connect("jdbc:postgresql://" + address + "/postgres", firstPassword);
                 var statement = connection.createStatement()) {
+            ServiceDatabases.createMissing(connection, true);
             setPassword(connection, "postgres");
             for (Account account : Account.inPostgres()) {
                 setPassword(connection, account.role());
                 if (!account.isRelay()) {
                     statement.execute("REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO relay"
-                            .formatted(account.role()));
+                            .formatted(statement.enquoteIdentifier(account.role(), true)));
                 }
             }
         } catch (SQLException e) {

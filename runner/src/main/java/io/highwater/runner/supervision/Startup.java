@@ -1,9 +1,10 @@
 package io.highwater.runner.supervision;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.directory.Holds;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
-import io.highwater.runner.launch.Applications;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.output.Logs;
 import io.highwater.runner.output.Narrator;
@@ -85,8 +86,9 @@ public final class Startup {
 
     /// For a platform without some of its services: the relay may wait for their tables.
     public void acceptMissingTables(Set<String> leftOut) {
-        acceptedComplaints = leftOut.stream()
-                .flatMap(name -> Applications.databaseOf(name).stream())
+        acceptedComplaints = ServiceCatalog.current().databaseOwners().stream()
+                .filter(owner -> leftOut.contains(owner.name()))
+                .map(ServiceDefinition::database)
                 .map(MISSING_TABLE::formatted)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.highwater.runner.topology;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.PlatformException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Which applications the runner starts, and in how many JVMs.
 ///
@@ -19,10 +20,6 @@ public record Arrangement(boolean light, Set<String> without, Map<String, Intege
     /// The name of the process that the applications share.
     public static final String HOST = "applications";
 
-    /// In the order of their start.
-    public static final List<String> APPLICATIONS =
-            Stream.concat(Instance.SERVICES.stream(), Stream.of(Ports.CONSOLE)).toList();
-
     /// Every application as a process of its own.
     public static final Arrangement USUAL = new Arrangement(false, Set.of());
 
@@ -30,20 +27,20 @@ public record Arrangement(boolean light, Set<String> without, Map<String, Intege
     public Arrangement {
         without = Set.copyOf(without);
         for (String name : without) {
-            if (!APPLICATIONS.contains(name)) {
+            if (!applications().contains(name)) {
                 throw new PlatformException(
-                        "--without takes %s but got '%s'".formatted(String.join(", ", APPLICATIONS), name));
+                        "--without takes %s but got '%s'".formatted(String.join(", ", applications()), name));
             }
         }
         scale = Map.copyOf(scale);
         for (var count : scale.entrySet()) {
             String name = count.getKey();
-            if (!Instance.SERVICES.contains(name)) {
+            if (!Instance.scalableServices().contains(name)) {
                 throw new PlatformException(
-                        name.startsWith(Ports.BROKER)
+                        Ports.isBroker(name)
                                 ? "brokers are not scaled; './highwater broker add' adds one"
                                 : "'%s' cannot be scaled; take one of %s"
-                                        .formatted(name, String.join(", ", Instance.SERVICES)));
+                                        .formatted(name, String.join(", ", Instance.scalableServices())));
             }
             if (count.getValue() == 0 && without.contains(name)) {
                 throw new PlatformException(
@@ -62,6 +59,19 @@ public record Arrangement(boolean light, Set<String> without, Map<String, Intege
         this(light, without, Map.of());
     }
 
+    /// The names of all, in the order of their start.
+    public static List<String> applications() {
+        return ServiceCatalog.current().applications().stream()
+                .map(ServiceDefinition::name)
+                .toList();
+    }
+
+    /// Whether the user starts an application: it is in [#without], or external.
+    public boolean isLeftOut(String application) {
+        return without.contains(application)
+                || ServiceCatalog.current().get(application).external();
+    }
+
     /// The same with so many instances of one service.
     public Arrangement scaled(String service, int count) {
         var counts = new HashMap<>(scale);
@@ -76,23 +86,23 @@ public record Arrangement(boolean light, Set<String> without, Map<String, Intege
 
     /// Those after the first of each service.
     public List<Instance> furtherInstances() {
-        return Instance.SERVICES.stream()
+        return Instance.scalableServices().stream()
                 .flatMap(service -> instancesOf(service).stream().skip(1))
                 .toList();
     }
 
     /// The applications that the runner does not start, because they are left out or scaled to zero.
     public Set<String> absent() {
-        return APPLICATIONS.stream()
-                .filter(name -> without.contains(name) || instancesOf(name).isEmpty())
+        return applications().stream()
+                .filter(name -> isLeftOut(name) || instancesOf(name).isEmpty())
                 .collect(Collectors.toSet());
     }
 
     /// The applications in [#HOST], in the order of their start; none unless [#light].
     public List<String> hosted() {
         // The console is first: the others wait for a database that only the console may be able to start.
-        return APPLICATIONS.stream()
-                .filter(name -> light && !without.contains(name))
+        return applications().stream()
+                .filter(name -> light && !isLeftOut(name))
                 .sorted(Comparator.comparing(name -> !name.equals(Ports.CONSOLE)))
                 .toList();
     }

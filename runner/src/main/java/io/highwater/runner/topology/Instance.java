@@ -1,5 +1,7 @@
 package io.highwater.runner.topology;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -10,23 +12,20 @@ public record Instance(String service, int number) {
     /// The ports of so many stay below those of a platform with `--port-offset 1000`.
     public static final int MOST = 10;
 
-    /// Those that can have several instances, in the order of their start: first what an order needs. The relay waits
-    /// for the migrations of the five services before it.
-    public static final List<String> SERVICES = List.of(
-            Ports.ORDER,
-            Ports.SAGA,
-            Ports.INVENTORY,
-            Ports.PAYMENT,
-            Ports.NOTIFICATION,
-            Ports.RELAY,
-            Ports.INSIGHTS,
-            Ports.DEAD_LETTER_WORKER);
-
     private static final int PORT_DISTANCE = 100;
+
+    /// Those that can have several instances, in the order of their start.
+    public static List<String> scalableServices() {
+        return ServiceCatalog.current().applications().stream()
+                .filter(service -> !service.external())
+                .map(ServiceDefinition::name)
+                .filter(name -> !name.equals(Ports.CONSOLE))
+                .toList();
+    }
 
     /// Any other process, such as `broker-2`, is the first instance of itself.
     public static Instance named(String process) {
-        return SERVICES.stream()
+        return scalableServices().stream()
                 .filter(process::startsWith)
                 .flatMap(service -> upTo(MOST, service).stream())
                 .filter(instance -> instance.name().equals(process))
@@ -50,8 +49,10 @@ public record Instance(String service, int number) {
 
     /// Whether it keeps its state in PostgreSQL.
     public boolean hasDatabase() {
-        return SERVICES.contains(service)
-                && !List.of(Ports.RELAY, Ports.INSIGHTS).contains(service);
+        return ServiceCatalog.current()
+                .find(service)
+                .filter(ServiceDefinition::hasDatabase)
+                .isPresent();
     }
 
     /// The name of what each instance has for itself, such as a folder.

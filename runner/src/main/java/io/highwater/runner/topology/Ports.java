@@ -1,5 +1,6 @@
 package io.highwater.runner.topology;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,35 +20,14 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final String POSTGRES = "postgres";
     public static final String REDIS = "redis";
     public static final String BROKER = "broker";
-    public static final String CONSOLE = "console";
-    public static final String ORDER = "order-service";
-    public static final String INVENTORY = "inventory-service";
-    public static final String PAYMENT = "payment-service";
-    public static final String SAGA = "saga-orchestrator";
-    public static final String NOTIFICATION = "notification-service";
-    public static final String DEAD_LETTER_WORKER = "notification-dead-letter-worker";
-    public static final String RELAY = "outbox-relay";
-    public static final String INSIGHTS = "order-insights";
+    public static final String CONSOLE = ServiceCatalog.CONSOLE;
+    public static final String RELAY = ServiceCatalog.RELAY;
 
     /// Runs only if it has a port.
-    public static final String CONNECT = "connect-worker";
+    public static final String CONNECT = ServiceCatalog.CONNECT;
 
     /// A cluster in which one may die at any time.
     public static final int USUAL_BROKERS = 3;
-
-    private static final List<String> NAMES = List.of(
-            CONSOLE,
-            POSTGRES,
-            REDIS,
-            ORDER,
-            INVENTORY,
-            PAYMENT,
-            SAGA,
-            NOTIFICATION,
-            DEAD_LETTER_WORKER,
-            RELAY,
-            INSIGHTS,
-            CONNECT);
 
     /// The usual ports, moved by an offset, except for those that are given.
     public static Ports of(int offset, Map<String, Integer> given) {
@@ -118,9 +98,18 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return new Ports(ports, bootstrapServers);
     }
 
-    /// How many brokers have a port here.
-    public static int brokersIn(Map<String, Integer> ports) {
-        return Math.max(1, new Ports(ports, "").brokers().size());
+    /// Those of an earlier run, without the services that have left the list since.
+    public static Ports remembered(Map<String, Integer> stored) {
+        int brokers = Math.max(1, new Ports(stored, "").brokers().size());
+        Set<String> known = usual(brokers).keySet();
+        var ports = new LinkedHashMap<>(stored);
+        ports.keySet().removeIf(name -> !known.contains(Instance.named(name).service()));
+        return of(0, ports, brokers);
+    }
+
+    /// Whether a name is that of a broker, or of one of its ports.
+    public static boolean isBroker(String name) {
+        return name.matches(BROKER + "(-\\d+)?(-http)?");
     }
 
     private static String broker(int node) {
@@ -185,7 +174,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     }
 
     private boolean isNeeded(String name) {
-        return Instance.named(name).isFirst() && (isBrokerBundled() || !name.startsWith(BROKER));
+        return Instance.named(name).isFirst() && (isBrokerBundled() || !isBroker(name));
     }
 
     private static boolean isFree(int port) {
@@ -199,7 +188,10 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     private static Map<String, Integer> usual(int brokers) {
         var settings = SharedSettings.read(System.getenv());
         var usual = new LinkedHashMap<String, Integer>();
-        NAMES.forEach(name -> usual.put(name, settings.port(name)));
+        List.of(POSTGRES, REDIS).forEach(name -> usual.put(name, settings.port(name)));
+        ServiceCatalog.current()
+                .services()
+                .forEach(service -> usual.put(service.name(), settings.port(service.name())));
         for (int node = 1; node <= brokers; node++) {
             String name = brokers == 1 ? BROKER : broker(node);
             // Those that the settings do not know follow the last one that they do.

@@ -1,10 +1,13 @@
 package io.highwater.runner.topology;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +15,7 @@ import java.util.Properties;
 
 /// What the runner and the compose file both have to know. It is said in the checkout's `.env`, which docker
 /// compose reads by itself and the build puts into the runner's jar. As with docker compose, the environment wins.
+/// The port and the heap of a service are those of `services.yml`, unless one of the two has a variable for them.
 ///
 /// @param byName the settings by the names of environment variables
 public record SharedSettings(Map<String, String> byName) {
@@ -26,6 +30,7 @@ public record SharedSettings(Map<String, String> byName) {
     /// The file's settings, each replaced by the variable of its name in `environment` where there is one.
     public static SharedSettings read(Map<String, String> environment) {
         var file = new Properties();
+        file.putAll(ofCatalog());
         try (var content = Objects.requireNonNull(SharedSettings.class.getResourceAsStream(FILE), FILE)) {
             file.load(content);
         } catch (IOException e) {
@@ -35,6 +40,26 @@ public record SharedSettings(Map<String, String> byName) {
         file.stringPropertyNames()
                 .forEach(name -> settings.put(name, environment.getOrDefault(name, file.getProperty(name))));
         return new SharedSettings(settings);
+    }
+
+    /// A sentence for each value of `services.yml` that a line of `.env` hides.
+    public static List<String> overrides() {
+        var file = read(Map.of());
+        return ofCatalog().entrySet().stream()
+                .filter(listed -> !listed.getValue().equals(file.value(listed.getKey())))
+                .map(listed -> "%s=%s in .env overrides %s in %s"
+                        .formatted(
+                                listed.getKey(), file.value(listed.getKey()), listed.getValue(), ServiceCatalog.FILE))
+                .toList();
+    }
+
+    private static Map<String, String> ofCatalog() {
+        var variables = new LinkedHashMap<String, String>();
+        for (ServiceDefinition service : ServiceCatalog.current().services()) {
+            variables.put(variable("HIGHWATER_PORT_", service.name()), String.valueOf(service.port()));
+            variables.put(variable("HIGHWATER_HEAP_", service.name()), service.heap());
+        }
+        return variables;
     }
 
     int port(String process) {
@@ -96,7 +121,8 @@ public record SharedSettings(Map<String, String> byName) {
         return value;
     }
 
-    private static String variable(String prefix, String process) {
+    /// `HIGHWATER_PORT_` and `gift-cards` give `HIGHWATER_PORT_GIFT_CARDS`.
+    public static String variable(String prefix, String process) {
         return prefix + process.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,24 +16,24 @@ class AddressesTest {
     void aHostAloneMeansTheUsualPorts() {
         Addresses addresses = Addresses.at("http://shop.example/");
 
-        assertThat(addresses.of(Ports.SAGA))
-                .isEqualTo("http://shop.example:" + Ports.of(0, Map.of()).of(Ports.SAGA));
+        assertThat(addresses.of(ShopServices.SAGA))
+                .isEqualTo("http://shop.example:" + Ports.of(0, Map.of()).of(ShopServices.SAGA));
     }
 
     @Test
     void aPortIsThatOfTheOrderServiceAndMovesTheOthers() {
-        int usual = Ports.of(0, Map.of()).of(Ports.ORDER);
+        int usual = Ports.of(0, Map.of()).of(ShopServices.ORDER);
 
         Addresses addresses = Addresses.at("http://localhost:" + (usual + 1_000));
 
-        assertThat(addresses.of(Ports.ORDER)).isEqualTo("http://localhost:" + (usual + 1_000));
-        assertThat(addresses.of(Ports.SAGA))
-                .isEqualTo("http://localhost:" + Ports.of(1_000, Map.of()).of(Ports.SAGA));
+        assertThat(addresses.of(ShopServices.ORDER)).isEqualTo("http://localhost:" + (usual + 1_000));
+        assertThat(addresses.of(ShopServices.SAGA))
+                .isEqualTo("http://localhost:" + Ports.of(1_000, Map.of()).of(ShopServices.SAGA));
     }
 
     @Test
     void aPatternNamesEachService() {
-        assertThat(Addresses.at("http://{service}:8080").of(Ports.INVENTORY))
+        assertThat(Addresses.at("http://{service}:8080").of(ShopServices.INVENTORY))
                 .isEqualTo("http://inventory-service:8080");
     }
 

@@ -3,6 +3,7 @@ package io.highwater.runner.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,16 @@ class RunDirectoryTest {
         directory.writePorts(ports);
 
         assertThat(directory.ports()).isEqualTo(ports);
+    }
+
+    @Test
+    void aServiceThatHasLeftTheListIsForgotten() throws IOException {
+        var directory = new RunDirectory(root);
+        directory.writePorts(Ports.of(7, Map.of()).with(Map.of("gone", 1_234, "gone-2", 1_334)));
+        Files.writeString(root.resolve("run/arrangement.properties"), "without=gone\ngone=2\n");
+
+        assertThat(directory.ports()).isEqualTo(Ports.of(7, Map.of()));
+        assertThat(directory.arrangement()).isEqualTo(Arrangement.USUAL);
     }
 
     @Test

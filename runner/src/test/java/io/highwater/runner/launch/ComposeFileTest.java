@@ -2,6 +2,8 @@ package io.highwater.runner.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
@@ -49,7 +51,7 @@ class ComposeFileTest {
         processes = new Processes(
                         new Installation(CHECKOUT, new RunDirectory(data)),
                         Ports.of(0, Map.of()).withConnect(0))
-                .all(Arrangement.USUAL);
+                .supervised(Arrangement.USUAL);
     }
 
     @Test
@@ -75,12 +77,16 @@ class ComposeFileTest {
 
     @Test
     void whatIsSharedIsUsed() {
-        Pattern variable = Pattern.compile("\\$\\{(HIGHWATER_(COMPILER|(LISTEN|PORT|HEAP)_[A-Z0-9_]+))}");
+        Pattern variable = Pattern.compile("\\$\\{(HIGHWATER_(COMPILER|(LISTEN|PORT|HEAP)_[A-Z0-9_]+))(:-\\w+)?}");
         var used = variable.matcher(file).results().map(found -> found.group(1));
 
         assertThat(new TreeSet<>(used.toList()))
                 .isEqualTo(new TreeSet<>(SharedSettings.read(Map.of()).byName().keySet().stream()
                         .filter(name -> name.startsWith("HIGHWATER_"))
+                        .filter(name -> ServiceCatalog.current().services().stream()
+                                .filter(ServiceDefinition::external)
+                                .noneMatch(service -> name.matches(
+                                        SharedSettings.variable("HIGHWATER_(PORT|HEAP)_", service.name()))))
                         // Containers do not share a JVM.
                         .filter(name -> !name.equals("HIGHWATER_HEAP_APPLICATIONS"))
                         .toList()));

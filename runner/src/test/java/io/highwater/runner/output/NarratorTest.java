@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,10 +33,10 @@ class NarratorTest {
 
     @Test
     void aCauseThatIsReadAfterItsEffectIsToldBeforeIt() throws IOException {
-        try (var narrator = narrator(false, Ports.PAYMENT, Ports.SAGA)) {
-            write(Ports.PAYMENT, ofOrder("12:00:01.291", "declined"));
+        try (var narrator = narrator(false, ShopServices.PAYMENT, ShopServices.SAGA)) {
+            write(ShopServices.PAYMENT, ofOrder("12:00:01.291", "declined"));
             narrator.poll();
-            write(Ports.SAGA, ofOrder("12:00:01.290", "step 2/5") + ofOrder("12:00:01.292", "compensating"));
+            write(ShopServices.SAGA, ofOrder("12:00:01.290", "step 2/5") + ofOrder("12:00:01.292", "compensating"));
         }
 
         assertThat(output.toString(UTF_8)).isEqualTo("""
@@ -84,10 +85,10 @@ class NarratorTest {
 
     @Test
     void theLogOfTheLastRunIsNotToldAgain() throws IOException {
-        directory.rotateLog(Ports.SAGA);
-        write(Ports.SAGA, ofOrder("12:00:01.000", "completed"));
+        directory.rotateLog(ShopServices.SAGA);
+        write(ShopServices.SAGA, ofOrder("12:00:01.000", "completed"));
 
-        narrator(false, Ports.SAGA).close();
+        narrator(false, ShopServices.SAGA).close();
 
         assertThat(output.size()).isZero();
     }

@@ -11,6 +11,7 @@ import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.launch.Processes;
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,7 +33,7 @@ class ScalingTest {
         directory = new RunDirectory(data);
         scaling = new Scaling(directory, Duration.ZERO, System.out);
         directory.writeRunner();
-        directory.writeArrangement(new Arrangement(true, Set.of(Ports.PAYMENT)));
+        directory.writeArrangement(new Arrangement(true, Set.of(ShopServices.PAYMENT)));
         new StartReport(directory).end(StartReport.Outcome.HEALTHY);
     }
 
@@ -56,9 +57,9 @@ class ScalingTest {
     @Test
     void aPlatformMustHaveStarted() {
         new StartReport(directory).clear();
-        assertThatThrownBy(() -> scaling.scale(Ports.ORDER, 2, Map.of())).hasMessageContaining("still starting");
+        assertThatThrownBy(() -> scaling.scale(ShopServices.ORDER, 2, Map.of())).hasMessageContaining("still starting");
         directory.removeRunner();
-        assertThatThrownBy(() -> scaling.scale(Ports.ORDER, 2, Map.of())).hasMessageContaining("./highwater up");
+        assertThatThrownBy(() -> scaling.scale(ShopServices.ORDER, 2, Map.of())).hasMessageContaining("./highwater up");
     }
 
     @Test
@@ -66,16 +67,16 @@ class ScalingTest {
         Map<String, Integer> given;
         try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             given = Map.of("payment-service-2", other.getLocalPort());
-            assertThatThrownBy(() -> scaling.scale(Ports.PAYMENT, 2, given))
+            assertThatThrownBy(() -> scaling.scale(ShopServices.PAYMENT, 2, given))
                     .hasMessageContaining("is taken")
                     .hasMessageContaining("--port payment-service-2=NUMBER");
             assertThat(directory.arrangement().scale()).isEmpty();
         }
 
-        assertThatThrownBy(() -> scaling.scale(Ports.PAYMENT, 2, given))
+        assertThatThrownBy(() -> scaling.scale(ShopServices.PAYMENT, 2, given))
                 .hasMessageContaining("./highwater logs payment-service-2");
         assertThat(directory.ports().byName()).containsAllEntriesOf(given);
-        assertThat(directory.arrangement().instancesOf(Ports.PAYMENT)).hasSize(2);
+        assertThat(directory.arrangement().instancesOf(ShopServices.PAYMENT)).hasSize(2);
     }
 
     @Test

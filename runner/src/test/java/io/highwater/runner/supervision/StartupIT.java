@@ -9,6 +9,7 @@ import io.highwater.runner.launch.Health;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.output.Narrator;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ShopServices;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +35,8 @@ class StartupIT {
         var complaint = new AtomicReference<>("waits for its database");
         try (var narrator = new Narrator(directory, false)) {
             var processes = List.of(
-                    new SupervisedProcess(sleeper(Ports.ORDER, () -> ""), directory, narrator),
-                    new SupervisedProcess(sleeper(Ports.SAGA, complaint::get), directory, narrator));
+                    new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, narrator),
+                    new SupervisedProcess(sleeper(ShopServices.SAGA, complaint::get), directory, narrator));
             var startup = new Startup(directory, narrator, report, new CountDownLatch(1), Duration.ofSeconds(1));
             var start = new FutureTask<>(() -> startup.startServices(processes));
             Thread.ofVirtual().start(start);
@@ -46,7 +47,7 @@ class StartupIT {
                 assertThat(report.lines())
                         .anyMatch(
                                 line -> line.startsWith("saga-orchestrator (started 1 times): waits for its database"));
-                assertThat(directory.processes()).containsExactly(Ports.ORDER, Ports.SAGA);
+                assertThat(directory.processes()).containsExactly(ShopServices.ORDER, ShopServices.SAGA);
 
                 complaint.set("");
 
@@ -119,10 +120,10 @@ class StartupIT {
     @Test
     void aProcessWhosePidCannotBeWrittenIsNotLeftBehind() {
         var directory = new RunDirectory(data);
-        directory.folder("run/" + Ports.ORDER + ".pid.new");
+        directory.folder("run/" + ShopServices.ORDER + ".pid.new");
         var before = ProcessHandle.current().children().toList();
         try (var narrator = new Narrator(directory, false)) {
-            var process = new SupervisedProcess(sleeper(Ports.ORDER, () -> ""), directory, narrator);
+            var process = new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, narrator);
             process.start();
             await().atMost(Duration.ofMinutes(2)).until(() -> process.restarts() > 1);
 

@@ -23,7 +23,8 @@ class ArrangementTest {
         var directory = new RunDirectory(data);
         assertThat(directory.arrangement()).isEqualTo(Arrangement.USUAL);
 
-        for (var arrangement : List.of(new Arrangement(true, Set.of(Ports.ORDER, Ports.RELAY)), Arrangement.USUAL)) {
+        for (var arrangement :
+                List.of(new Arrangement(true, Set.of(ShopServices.ORDER, Ports.RELAY)), Arrangement.USUAL)) {
             directory.writeArrangement(arrangement);
             assertThat(directory.arrangement()).isEqualTo(arrangement);
         }
@@ -31,11 +32,11 @@ class ArrangementTest {
 
     @Test
     void onlyWhatTheHostRunsEndsWithIt() {
-        var arrangement = new Arrangement(true, Set.of(Ports.ORDER));
+        var arrangement = new Arrangement(true, Set.of(ShopServices.ORDER));
 
-        assertThat(Stream.of(Ports.SAGA, Ports.ORDER, Ports.CONNECT, Ports.POSTGRES)
+        assertThat(Stream.of(ShopServices.SAGA, ShopServices.ORDER, Ports.CONNECT, Ports.POSTGRES)
                         .map(arrangement::processOf))
-                .containsExactly("applications", Ports.ORDER, Ports.CONNECT, Ports.POSTGRES);
+                .containsExactly("applications", ShopServices.ORDER, Ports.CONNECT, Ports.POSTGRES);
     }
 
     @Test
@@ -58,7 +59,7 @@ class ArrangementTest {
 
     @Test
     void theVariablesSayWhereTracesGoAndHoldNoSecret() {
-        new LeftOut(new RunDirectory(data), Ports.ORDER)
+        new LeftOut(new RunDirectory(data), ShopServices.ORDER)
                 .writeVariables(
                         Map.of("HIGHWATER_KAFKA_USERNAME", ""),
                         Map.of(

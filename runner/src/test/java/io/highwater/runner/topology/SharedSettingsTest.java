@@ -14,9 +14,9 @@ class SharedSettingsTest {
     void theEnvironmentWinsOverTheFile() {
         SharedSettings settings = SharedSettings.read(Map.of("HIGHWATER_PORT_ORDER_SERVICE", "4711"));
 
-        assertThat(settings.port(Ports.ORDER)).isEqualTo(4_711);
-        assertThat(settings.heap(Ports.ORDER))
-                .isEqualTo(SharedSettings.read(Map.of()).heap(Ports.ORDER));
+        assertThat(settings.port(ShopServices.ORDER)).isEqualTo(4_711);
+        assertThat(settings.heap(ShopServices.ORDER))
+                .isEqualTo(SharedSettings.read(Map.of()).heap(ShopServices.ORDER));
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ final class SagaActionController {
                 "Signal: %s to saga %s".formatted(type, id),
                 why,
                 () -> sagas.signal(operator, id, type, message, why.text()));
-        return "redirect:/orders/" + saga.orderId();
+        return "redirect:" + saga.sagaPage();
     }
 
     @PostMapping("/{path}")
@@ -72,6 +72,6 @@ final class SagaActionController {
                 "%s: %s of saga %s".formatted(action.label(), step, id),
                 why,
                 () -> sagas.act(operator, id, action.path(), step, why.text()));
-        return "redirect:/orders/" + saga.orderId();
+        return "redirect:" + saga.sagaPage();
     }
 }

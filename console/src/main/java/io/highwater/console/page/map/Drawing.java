@@ -7,15 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 
-/// The stations in five columns, and the edges between them, in the units of a picture of 1200 by 580.
+/// The stations in five columns, and the edges between them, in the units of a picture that is 1200 wide.
 ///
 /// @param frames around the relay's sources and the brokers' topics
-record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
+record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int frameHeight) {
     private static final int TOP = 66;
     private static final int ROW = 56;
 
-    /// The five outboxes and the providers share the height of the nine topics.
-    private static final int WIDE_ROW = 92;
+    /// About the width of a letter of a name.
+    private static final int LETTER = 7;
 
     private static final int HEIGHT = 42;
     private static final int FRAME_MARGIN = 10;
@@ -28,6 +28,13 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
 
     /// @param note tells it from a box of the same name, where no edge does
     record Box(Station station, int x, int y, int width, String note) {
+        /// The name, shortened to fit.
+        String caption() {
+            int letters = (width - FRAME_MARGIN) / LETTER;
+            String name = station.name();
+            return name.length() <= letters ? name : name.substring(0, letters - 1) + "…";
+        }
+
         int middle() {
             return y + HEIGHT / 2;
         }
@@ -43,11 +50,14 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
         var topics = new LinkedHashMap<String, Box>();
         var consumers = new ArrayList<Box>();
         var edges = new ArrayList<Edge>();
+        int lastRow = ROW
+                * Math.max(
+                        Topology.OUTBOXES.size(), Math.max(Topology.TOPICS.size(), Topology.SUBSCRIPTIONS.size()) - 1);
         for (String topic : Topology.TOPICS) {
             topics.put(topic, new Box(stations.topic(topic), 630, TOP + ROW * topics.size(), 180, ""));
         }
         for (var outbox : Topology.OUTBOXES) {
-            int y = TOP + WIDE_ROW * services.size();
+            int y = TOP + lastRow * services.size() / Topology.OUTBOXES.size();
             services.add(new Box(stations.service(outbox.service()), 1, y, 152, ""));
             outboxes.add(new Box(stations.outbox(outbox), 177, y, 108, ""));
             sources.add(new Box(stations.source(outbox), 387, y, 108, ""));
@@ -63,7 +73,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
             consumers.add(box);
             edges.add(edge(Objects.requireNonNull(topics.get(subscription.topic())), box, box));
         }
-        var providers = new Box(stations.providers(), 1, consumers.getLast().y, 152, "");
+        var providers = new Box(stations.providers(), 1, TOP + lastRow, 152, "");
         edges.add(new Edge("M77 %sV%s".formatted(services.getLast().y + HEIGHT, providers.y), isRed(providers), false));
         services.add(providers);
         return new Drawing(
@@ -76,7 +86,13 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges) {
                 List.of(
                         frame(stations.service(Topology.RELAY), sources.getFirst()),
                         frame(stations.brokers(), topics.firstEntry().getValue())),
-                edges);
+                edges,
+                TOP + lastRow + HEIGHT + FRAME_MARGIN);
+    }
+
+    /// With room for the lines of the frames.
+    int height() {
+        return frameHeight + 2;
     }
 
     private static Column column(String heading, Collection<Box> boxes) {

@@ -2,6 +2,7 @@ package io.highwater.console.page.orders;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.console.flow.Topology;
 import io.highwater.console.kafka.Topics;
 import io.highwater.console.kafka.record.Message;
 import io.highwater.console.kafka.record.Records;
@@ -26,7 +27,7 @@ import org.springframework.util.ConcurrentLruCache;
 /// order on. For the orders that are being watched, each read goes on where the last one ended.
 @Component
 final class OrderEvents {
-    private static final List<String> TOPICS = io.highwater.contracts.Topics.all().stream()
+    private static final List<String> TOPICS = Topology.TOPICS.stream()
             .flatMap(topic -> Stream.of(topic, topic + DeadLetterTopics.SUFFIX))
             .toList();
     private static final int WATCHED_ORDERS = 16;

@@ -6,32 +6,26 @@ import io.highwater.console.audit.Reason;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.shop.Order;
 import io.highwater.console.shop.Orders;
-import io.highwater.console.shop.Saga;
-import io.highwater.console.shop.Sagas;
 import io.highwater.console.web.Choice;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The lists of orders and sagas, the search, and new orders.
+/// The list of orders, the search, and new orders.
 @Controller
 final class OrdersController {
     private static final Reason BY_HAND = new Reason("Placed in the console");
 
     private final Orders orders;
-    private final Sagas sagas;
     private final Audit audit;
     private final Search search;
     private final Readings readings;
 
-    OrdersController(Orders orders, Sagas sagas, Audit audit, Search search, Readings readings) {
-        this.sagas = sagas;
+    OrdersController(Orders orders, Audit audit, Search search, Readings readings) {
         this.audit = audit;
         this.orders = orders;
         this.search = search;
@@ -61,22 +55,6 @@ final class OrdersController {
                         Choice.among(Order.STATUSES, status),
                         "found",
                         found));
-    }
-
-    @GetMapping("/sagas/{id}/data")
-    ModelAndView sagaData(Operator operator, @PathVariable UUID id) {
-        return new ModelAndView(
-                "orders/saga-data", Map.of("saga", sagas.get(operator, id), "data", sagas.data(operator, id)));
-    }
-
-    @GetMapping("/sagas")
-    ModelAndView sagas(
-            Operator operator,
-            @RequestParam(defaultValue = "") String state,
-            @RequestParam(defaultValue = "") String cursor) {
-        var found = readings.start(() -> sagas.list(operator, state, cursor), "saga list", state, cursor);
-        return new ModelAndView(
-                "orders/sagas", Map.of("chosen", state, "choices", Choice.among(Saga.STATES, state), "found", found));
     }
 
     @PostMapping("/orders")

@@ -29,9 +29,18 @@ final class Search {
     private final Orders orders;
     private final Sagas sagas;
 
+    /// @param otherSagas those that are not about an order
     /// @param isCut whether there are more orders, to which no cursor leads
-    record Result(List<Order> orders, @Nullable String nextCursor, boolean isCut) {
-        static final Result NOTHING = new Result(List.of(), null, false);
+    record Result(
+            List<Order> orders,
+            List<Saga> otherSagas,
+            @Nullable String nextCursor,
+            boolean isCut) {
+        static final Result NOTHING = new Result(List.of(), null);
+
+        Result(List<Order> orders, @Nullable String nextCursor) {
+            this(orders, List.of(), nextCursor, false);
+        }
     }
 
     Search(Orders orders, Sagas sagas) {
@@ -47,44 +56,46 @@ final class Search {
         }
         if (SHORT_ID.matcher(text).matches()) {
             Orders.Page page = orders.byShortId(operator, text, cursor, PAGE);
-            return new Result(page.orders(), page.nextCursor(), false);
+            return new Result(page.orders(), page.nextCursor());
         }
         var trace = TRACE.matcher(text.toLowerCase(Locale.ROOT));
         if (trace.matches()) {
-            return ofTrace(operator, trace.group(1));
+            return ofSagas(operator, sagas.ofTrace(operator, trace.group(1)));
         }
         return ID.matcher(text).matches() ? byId(operator, UUID.fromString(text)) : Result.NOTHING;
     }
 
     Result inStatus(Operator operator, String status, String cursor) {
         Orders.Page page = orders.inStatus(operator, status, cursor, PAGE);
-        return new Result(page.orders(), page.nextCursor(), false);
+        return new Result(page.orders(), page.nextCursor());
     }
 
     private Result ofUser(Operator operator, String userId, String cursor) {
         // The service refuses a text that cannot be a user's id. For a search, that is no error.
         return unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, userId, cursor, PAGE))
-                .map(page -> new Result(page.orders(), page.nextCursor(), false))
+                .map(page -> new Result(page.orders(), page.nextCursor()))
                 .orElse(Result.NOTHING);
     }
 
-    private Result ofTrace(Operator operator, String traceId) {
-        Sagas.Found found = sagas.ofTrace(operator, traceId);
+    private Result ofSagas(Operator operator, Sagas.Found found) {
         return new Result(
                 found.items().stream()
-                        .map(Saga::orderId)
+                        .filter(Saga::isAboutOrder)
+                        .map(saga -> UUID.fromString(saga.businessKey()))
                         .distinct()
                         .flatMap(id -> order(operator, id).stream())
                         .toList(),
+                found.items().stream().filter(saga -> !saga.isAboutOrder()).toList(),
                 null,
                 found.hasMore());
     }
 
     private Result byId(Operator operator, UUID id) {
-        var found = order(operator, id)
+        return order(operator, id)
+                .map(order -> new Result(List.of(order), null))
                 .or(() -> unless(HttpStatus.NOT_FOUND, () -> sagas.get(operator, id))
-                        .flatMap(saga -> order(operator, saga.orderId())));
-        return new Result(found.stream().toList(), null, false);
+                        .map(saga -> ofSagas(operator, new Sagas.Found(List.of(saga), false))))
+                .orElse(Result.NOTHING);
     }
 
     private Optional<Order> order(Operator operator, UUID id) {

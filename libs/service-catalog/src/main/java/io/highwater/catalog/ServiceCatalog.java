@@ -1,0 +1,109 @@
+package io.highwater.catalog;
+
+import io.highwater.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+
+/// The services of the platform, in the order of `services.yml`. Immutable.
+public record ServiceCatalog(List<ServiceDefinition> services) {
+    public static final String FILE = "services.yml";
+
+    // The platform's own programs, which every list has.
+    public static final String RELAY = "outbox-relay";
+    public static final String CONSOLE = "console";
+    public static final String CONNECT = "connect-worker";
+
+    private static @Nullable ServiceCatalog current;
+
+    public ServiceCatalog {
+        services = List.copyOf(services);
+    }
+
+    /// The file that `HIGHWATER_SERVICES_FILE` names, or else the one that this program was built with.
+    /// It is read once.
+    ///
+    /// @throws ServiceCatalogException if it is unreadable or invalid
+    public static synchronized ServiceCatalog current() {
+        if (current == null) {
+            String file = System.getenv().getOrDefault("HIGHWATER_SERVICES_FILE", "");
+            current = file.isBlank() ? packed() : read(Path.of(file));
+        }
+        return current;
+    }
+
+    /// @throws ServiceCatalogException if the file is unreadable or invalid
+    public static ServiceCatalog read(Path file) {
+        try {
+            return new CatalogParser(file.toString()).parse(TextFile.read(file));
+        } catch (IOException e) {
+            throw new ServiceCatalogException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ServiceCatalog packed() {
+        try (var content = Objects.requireNonNull(ServiceCatalog.class.getResourceAsStream(FILE), FILE)) {
+            return new CatalogParser(FILE + " of the last build").parse(new UnicodeReader(content).readAllAsString());
+        } catch (IOException e) {
+            throw new ServiceCatalogException(
+                    "cannot read %s of the last build; save it in UTF-8: %s".formatted(FILE, e));
+        }
+    }
+
+    public Optional<ServiceDefinition> find(String name) {
+        return services.stream().filter(service -> service.name().equals(name)).findAny();
+    }
+
+    /// @throws ServiceCatalogException if there is no such service
+    public ServiceDefinition get(String name) {
+        return find(name)
+                .orElseThrow(() -> new ServiceCatalogException("%s has no service '%s'".formatted(FILE, name)));
+    }
+
+    public List<String> databases() {
+        return services.stream()
+                .filter(ServiceDefinition::hasDatabase)
+                .map(ServiceDefinition::database)
+                .distinct()
+                .toList();
+    }
+
+    /// For each database the first service that names it, which creates its outbox.
+    public List<ServiceDefinition> databaseOwners() {
+        return databases().stream()
+                .flatMap(database -> services.stream()
+                        .filter(service -> service.database().equals(database))
+                        .limit(1))
+                .toList();
+    }
+
+    /// The Spring Boot applications, in the order of their start: the relay waits for the outboxes.
+    public List<ServiceDefinition> applications() {
+        return Stream.concat(databaseOwners().stream(), services.stream())
+                .distinct()
+                .filter(service -> !service.name().equals(CONNECT))
+                .toList();
+    }
+
+    /// The names of the applications that read a topic.
+    public List<String> readersOf(String topic) {
+        return applications().stream()
+                .filter(service -> service.reads().contains(topic))
+                .map(ServiceDefinition::name)
+                .toList();
+    }
+
+    /// The Maven modules of all services that are not external.
+    public List<String> modules() {
+        return services.stream()
+                .filter(service -> !service.external())
+                .map(ServiceDefinition::module)
+                .distinct()
+                .toList();
+    }
+}

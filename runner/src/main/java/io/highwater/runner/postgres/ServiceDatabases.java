@@ -1,0 +1,57 @@
+package io.highwater.runner.postgres;
+
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.runner.PlatformException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+
+/// Creates the database and the role of each service that has joined the list since the server was set up.
+public final class ServiceDatabases {
+    private ServiceDatabases() {}
+
+    /// As [#createMissing(Connection, boolean)], on a server of this machine.
+    public static List<String> createMissing(int port, Properties login, boolean isSecured) {
+        try (var connection = DriverManager.getConnection("jdbc:postgresql://localhost:" + port + "/postgres", login)) {
+            return createMissing(connection, isSecured);
+        } catch (SQLException e) {
+            throw new PlatformException("cannot create the databases of the services: " + e.getMessage(), e);
+        }
+    }
+
+    /// Returns the names of the new ones. A role without its database is left alone: that database waits for its
+    /// restore, and the service must not go on with an empty one.
+    ///
+    /// @param isSecured whether a new role gets no password yet. Otherwise its name is its password
+    public static List<String> createMissing(Connection superuser, boolean isSecured) throws SQLException {
+        var missing = new ArrayList<>(ServiceCatalog.current().databases());
+        missing.removeAll(names(superuser, "SELECT rolname FROM pg_roles"));
+        List<String> existing = names(superuser, "SELECT datname FROM pg_database");
+        try (var statement = superuser.createStatement()) {
+            for (String database : missing) {
+                String name = statement.enquoteIdentifier(database, true);
+                if (!existing.contains(database)) {
+                    statement.execute("CREATE DATABASE " + name);
+                }
+                // Last and in one transaction, so that the next start completes one that was interrupted.
+                statement.execute("CREATE ROLE %1$s LOGIN PASSWORD %2$s; ALTER DATABASE %1$s OWNER TO %1$s"
+                        .formatted(name, isSecured ? "NULL" : statement.enquoteLiteral(database)));
+            }
+        }
+        return missing;
+    }
+
+    private static List<String> names(Connection connection, String query) throws SQLException {
+        try (var statement = connection.createStatement();
+                var rows = statement.executeQuery(query)) {
+            var names = new ArrayList<String>();
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+            return names;
+        }
+    }
+}
