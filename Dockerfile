@@ -46,7 +46,7 @@ COPY infrastructure /settings
 RUN chmod -R u=rwX,go=rX /settings
 
 FROM postgres:18 AS postgres
-COPY --from=settings /settings/postgres/postgresql.conf /etc/postgresql/
+COPY --from=settings /settings/postgres/postgresql.conf /settings/postgres/create-database.sql /etc/postgresql/
 COPY --from=settings /settings/postgres/init.sql /docker-entrypoint-initdb.d/
 
 FROM redis:8 AS redis

@@ -74,6 +74,17 @@ x-service: &service
   mem_limit: 512m
   pids_limit: 256
 
+# For services that './highwater new service' adds, because init.sql runs only on an empty volume. In the network of
+# PostgreSQL's container it needs no password.
+x-create-database: &create-database
+  image: highwater/postgres
+  pull_policy: never
+  depends_on: *after-infrastructure
+  network_mode: service:postgres
+  cap_drop: [ALL]
+  tmpfs: [/var/lib/postgresql]
+  entrypoint: [psql, -h, 127.0.0.1, -U, postgres, -qf, /etc/postgresql/create-database.sql, -v]
+
 x-environment: &environment
   # The name of every bundled broker, or of Apache Kafka.
   HIGHWATER_BOOTSTRAP_SERVERS: ${HIGHWATER_BOOTSTRAP_SERVERS:-broker:9092}

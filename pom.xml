@@ -28,6 +28,7 @@
     <module>outbox-relay</module>
     <module>order-insights</module>
     <module>connect-worker</module>
+    <module>service-template</module>
     <module>examples/best-sellers</module>
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>

@@ -114,6 +114,19 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>service-template</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>outbox-relay</artifactId>
       <version>${project.version}</version>

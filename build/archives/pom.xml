@@ -41,7 +41,7 @@
           <configuration>
             <acceptPomPackaging>true</acceptPomPackaging>
             <excludedScopes>test</excludedScopes>
-            <excludedGroups>io.highwater</excludedGroups>
+            <excludedGroups>io.highwater|com.example</excludedGroups>
             <!-- They have no classes, and Spring Boot does not pack them. -->
             <excludedArtifacts>spring-boot-starter</excludedArtifacts>
             <failOnMissing>true</failOnMissing>

@@ -99,7 +99,7 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>courier-service</artifactId>
+      <artifactId>tutorial</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -8,9 +8,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>courier-service</artifactId>
+  <artifactId>tutorial</artifactId>
   <name>Highwater :: Examples :: Tutorial</name>
-  <description>The service that the tutorial adds, and tests of all that it adds</description>
+  <description>Tests of all that the tutorial adds</description>
+
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -37,6 +41,10 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>io.highwater</groupId>
@@ -48,7 +56,7 @@
       <artifactId>highwater-saga</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the tutorial: one of its additions belongs to the orchestrator. -->
+    <!-- One of the additions belongs to the orchestrator. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>saga-orchestrator</artifactId>
@@ -75,13 +83,20 @@
   </dependencies>
 
   <build>
-    <finalName>${project.artifactId}</finalName>
+    <testResources>
+      <testResource>
+        <directory>../../service-template/src/main/resources</directory>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
-        <groupId>org.springframework.boot</groupId>
-        <artifactId>spring-boot-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
       </plugin>
-      <!-- Only for the tutorial: the tests compile its additions. -->
+      <!-- The tests compile the additions, and the courier as it is generated. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -94,6 +109,7 @@
               <sources>
                 <source>additions/inventory-service</source>
                 <source>additions/saga-orchestrator</source>
+                <source>../../service-template/src/main/java</source>
               </sources>
             </configuration>
           </execution>

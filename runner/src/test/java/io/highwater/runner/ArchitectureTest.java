@@ -40,6 +40,7 @@ class ArchitectureTest {
         launch    | directory postgres program redis secure
         directory | secure
         reconcile.rules | ''
+        generator | ''
         log       | ''
         postgres  | ''
         program   | ''

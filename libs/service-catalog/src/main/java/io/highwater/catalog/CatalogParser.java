@@ -102,7 +102,7 @@ record CatalogParser(String file) {
                 text(values.get("module"), NAME, name),
                 settings,
                 Boolean.parseBoolean(text(values.get("external"), BOOLEAN, "false")),
-                text(values.get("label"), TEXT, name.replaceFirst("-service$", "")),
+                text(values.get("label"), TEXT, ServiceDefinition.defaultLabel(name)),
                 text(values.get("page"), PATH, ""));
     }
 

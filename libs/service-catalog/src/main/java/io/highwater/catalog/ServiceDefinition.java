@@ -38,6 +38,10 @@ public record ServiceDefinition(
         settings = Map.copyOf(settings);
     }
 
+    public static String defaultLabel(String name) {
+        return name.replaceFirst("-service$", "");
+    }
+
     public boolean hasDatabase() {
         return !database.isEmpty();
     }

@@ -33,6 +33,7 @@ import picocli.CommandLine.UseDefaultConverter;
             ChaosCommand.class,
             KillCommand.class,
             ScaleCommand.class,
+            NewCommand.class,
             BrokerCommand.class,
             RedriveCommand.class,
             ReconcileCommand.class,

@@ -3,6 +3,7 @@ package io.highwater.runner.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.files.PropertiesFile;
+import io.highwater.runner.DeploymentFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,23 +11,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The manifests repeat settings of docker compose, because kustomize reads no file outside its folder.
 class ManifestsTest {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
     private static final Path INFRASTRUCTURE = CHECKOUT.resolve("infrastructure");
     private static final Path BASE = INFRASTRUCTURE.resolve("kubernetes/base");
-    private static final JsonNode COMPOSE = yaml(composeFile()).path("services");
+    private static final JsonNode COMPOSE =
+            new DeploymentFiles(CHECKOUT).document("docker-compose.yml").path("services");
 
     /// Published ports, and the profile `observability`.
     private static final List<String> ONLY_IN_COMPOSE = List.of(
@@ -38,7 +36,7 @@ class ManifestsTest {
     /// The platform's own programs that compose starts without a profile.
     static Stream<String> services() {
         return COMPOSE.propertyStream()
-                .filter(service -> !List.of("postgres", "redis").contains(service.getKey()))
+                .filter(service -> !service.getValue().path("image").asString().matches("highwater/(postgres|redis)"))
                 .filter(service -> !service.getValue().has("profiles"))
                 .map(Map.Entry::getKey);
     }
@@ -160,25 +158,7 @@ class ManifestsTest {
     }
 
     private static JsonNode manifest(String file) {
-        return yaml(read(BASE.resolve(file)));
-    }
-
-    /// With the values of `.env`, or else the defaults, in place of its variables.
-    private static String composeFile() {
-        String shared = read(CHECKOUT.resolve(".env"));
-        return Pattern.compile("\\$\\{(\\w+)(?::-([^}]*))?}")
-                .matcher(read(CHECKOUT.resolve("docker-compose.yml")))
-                .replaceAll(variable -> Matcher.quoteReplacement(shared.lines()
-                        .filter(line -> line.startsWith(variable.group(1) + "="))
-                        .map(line -> line.substring(line.indexOf('=') + 1))
-                        .findFirst()
-                        .orElse(variable.group(2))));
-    }
-
-    /// The first document.
-    private static JsonNode yaml(String text) {
-        return JsonMapper.shared()
-                .valueToTree(new Yaml().loadAll(text).iterator().next());
+        return new DeploymentFiles(CHECKOUT).document(BASE.resolve(file).toString());
     }
 
     private static String read(Path file) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
+import io.highwater.runner.DeploymentFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
 
 /// What the compose file and the runner cannot read from one place: the processes' names, and those of their settings.
 class ComposeFileTest {
@@ -46,7 +46,8 @@ class ComposeFileTest {
     @BeforeEach
     void read() throws IOException {
         file = Files.readString(CHECKOUT.resolve("docker-compose.yml"));
-        Map<String, Map<String, Map<String, Object>>> content = new Yaml().load(file);
+        Map<String, Map<String, Map<String, Object>>> content =
+                DeploymentFiles.yaml().load(file);
         services = content.getOrDefault("services", Map.of());
         processes = new Processes(
                         new Installation(CHECKOUT, new RunDirectory(data)),

@@ -8,6 +8,7 @@ import static io.highwater.contracts.Topics.PAYMENT_COMMANDS;
 import static io.highwater.contracts.Topics.SAGA_REPLIES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.courier.CourierApplication;
 import io.highwater.contracts.inventory.ReleaseStock;
 import io.highwater.contracts.inventory.ReserveStock;
 import io.highwater.contracts.inventory.StockChanged;
@@ -20,15 +21,9 @@ import io.highwater.contracts.payments.AuthorizePayment;
 import io.highwater.contracts.payments.PaymentDeclined;
 import io.highwater.inventory.soldout.SoldOut;
 import io.highwater.inventory.soldout.SoldOutAlerts;
-import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -43,7 +38,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// All that the tutorial adds, with a real database, relay and broker. One context has the courier service, the
 /// orchestrator's sagas and the addition to the inventory. The test plays the other services.
-@SpringBootTest(properties = {"highwater.relay.user=relay", "highwater.relay.password=relay"})
+@SpringBootTest(
+        classes = {CourierApplication.class, TutorialIT.Additions.class},
+        properties = {"highwater.relay.user=relay", "highwater.relay.password=relay"})
 @HighwaterTest(
         relay = true,
         topics = {ORDERS_EVENTS, INVENTORY_EVENTS, SAGA_REPLIES})
@@ -51,7 +48,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class TutorialIT {
     static {
         TestDatabase.useForServices();
-        createDatabase();
+        TestDatabase.create("courier");
     }
 
     @TestConfiguration(proxyBeanMethods = false)
@@ -76,16 +73,16 @@ class TutorialIT {
     }
 
     @Test
-    void aPickupIsBookedBeforeThePaymentAndCancelledWhenThatIsDeclined() {
+    void aCourierIsBookedBeforeThePaymentAndCancelledWhenThatIsDeclined() {
         var order = new UUID(0, 1);
 
         var saga = placeAndReserve(order, 2);
         command(PAYMENT_COMMANDS, saga, AuthorizePayment.class);
-        assertThat(pickups(order)).containsExactly(2);
+        assertThat(bookings(order)).containsExactly("BOOKED");
 
         reply(saga, new PaymentDeclined(saga, order, "CREDIT_EXCEEDED", ""));
         command(INVENTORY_COMMANDS, saga, ReleaseStock.class);
-        assertThat(pickups(order)).isEmpty();
+        assertThat(bookings(order)).containsExactly("CANCELLED");
     }
 
     @Test
@@ -97,7 +94,7 @@ class TutorialIT {
         reply(saga, new StockReleased(saga, order));
 
         assertThat(command(ORDER_COMMANDS, saga, RejectOrder.class))
-                .isEqualTo(new RejectOrder(saga, order, "NO_COURIER", "a courier carries at most 20 pieces"));
+                .isEqualTo(new RejectOrder(saga, order, "NO_COURIER", "a booking has at most 20 pieces"));
     }
 
     /// Returns the id of the order's saga.
@@ -128,22 +125,10 @@ class TutorialIT {
         broker.send(SAGA_REPLIES, saga.toString(), reply);
     }
 
-    private List<Integer> pickups(UUID order) {
-        return jdbc.sql("SELECT pieces FROM pickup WHERE order_id = ?")
+    private List<String> bookings(UUID order) {
+        return jdbc.sql("SELECT state FROM booking WHERE order_id = ?")
                 .param(order)
-                .query(Integer.class)
+                .query(String.class)
                 .list();
-    }
-
-    private static void createDatabase() {
-        var url = TestDatabase.jdbcUrl("postgres");
-        try (var connection = DriverManager.getConnection(url, Postgres.SUPERUSER, Postgres.SUPERUSER);
-                var statement = connection.createStatement()) {
-            for (var sql : Files.readAllLines(Path.of("database.sql"))) {
-                statement.execute(sql);
-            }
-        } catch (IOException | SQLException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

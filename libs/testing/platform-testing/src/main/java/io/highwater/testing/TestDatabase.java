@@ -38,6 +38,26 @@ public final class TestDatabase {
         System.setProperty("highwater.postgres.port", String.valueOf(port()));
     }
 
+    /// Adds a database for a service of your own, with an owner of the same name and password. A second
+    /// call does nothing.
+    ///
+    /// @throws IllegalStateException if PostgreSQL refuses the name
+    public static synchronized void create(String database) {
+        try (var connection = DriverManager.getConnection(jdbcUrl("postgres"), Postgres.SUPERUSER, Postgres.SUPERUSER);
+                var statement = connection.createStatement()) {
+            var name = statement.enquoteIdentifier(database, true);
+            var text = statement.enquoteLiteral(database);
+            if (!statement
+                    .executeQuery("SELECT FROM pg_database WHERE datname = " + text)
+                    .next()) {
+                statement.execute("CREATE ROLE %s LOGIN PASSWORD %s".formatted(name, text));
+                statement.execute("CREATE DATABASE %1$s OWNER %1$s".formatted(name));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("could not create the database " + database, e);
+        }
+    }
+
     /// Threads for transactions that race each other: as many as a service has connections. More would queue for the
     /// pool, and on a busy machine for longer than it lets them.
     public static ExecutorService rivals() {

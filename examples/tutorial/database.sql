@@ -1,2 +1,0 @@
-CREATE ROLE couriers LOGIN PASSWORD 'couriers';
-CREATE DATABASE couriers OWNER couriers;

@@ -1,4 +1,0 @@
-CREATE TABLE pickup (
-    order_id uuid PRIMARY KEY,
-    pieces   integer NOT NULL
-);
