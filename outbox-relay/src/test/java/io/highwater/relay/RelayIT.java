@@ -454,10 +454,7 @@ class RelayIT {
                 "--highwater.relay.host=" + database.host(),
                 "--highwater.relay.port=" + database.port(),
                 "--highwater.relay.sources.orders.database=postgres",
-                "--highwater.relay.sources.inventory.enabled=false",
-                "--highwater.relay.sources.payments.enabled=false",
-                "--highwater.relay.sources.sagas.enabled=false",
-                "--highwater.relay.sources.notifications.enabled=false",
+                "--highwater.catalog.relay-sources=false",
                 "--highwater.relay.heartbeat-interval=500ms",
                 "--highwater.relay.lag-interval=500ms",
                 "--highwater.relay.topic-patience=1s");

@@ -110,11 +110,13 @@ public record RelaySettings(
         return List.copyOf(enabled);
     }
 
-    /// Spring binds the source `loan-service` of a file a second time if a variable spells it `LOANSERVICE`.
+    /// Spring binds the source `loan-service` of a file a second time if a variable spells it `LOANSERVICE`. So it
+    /// does the built-in `gift_cards`, if a file spells it `gift-cards`.
     private static boolean isAlias(String name, Map<String, SourceSettings> sources) {
         return sources.entrySet().stream()
                 .anyMatch(other -> !other.getKey().equals(name)
-                        && other.getKey().replaceAll("[-_]", "").equals(name)
+                        && (other.getKey().replaceAll("[-_]", "").equals(name)
+                                || (other.getValue().builtIn() && other.getKey().equals(name.replace('-', '_'))))
                         && other.getValue().equals(sources.get(name)));
     }
 

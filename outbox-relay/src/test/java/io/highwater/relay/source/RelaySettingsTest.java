@@ -160,6 +160,18 @@ class RelaySettingsTest {
     }
 
     @Test
+    void aBuiltInSourceCanBeSetUnderTheNameOfItsService() {
+        var binder = new Binder(
+                new MapConfigurationPropertySource(Map.of("highwater.relay.sources.gift-cards.password", "secret")),
+                new MapConfigurationPropertySource(Map.of("highwater.relay.sources.gift_cards.built-in", "true")));
+
+        assertThat(binder.bindOrCreate("highwater.relay", RelaySettings.class).enabledSources())
+                .singleElement()
+                .returns("gift_cards", Source::name)
+                .returns("secret", Source::password);
+    }
+
+    @Test
     void thePasswordIsNotPrinted() {
         var source = new Source("shop", "db", 1, "d", "u", "secret", Map.of(), "s", "pub", "x.y");
 
