@@ -63,6 +63,8 @@ RUN groupadd --gid 10001 highwater \
     && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin highwater \
     && install --directory --owner=10001 --group=10001 /data /var/lib/kafka/data
 COPY --chmod=0755 infrastructure/docker/is-healthy infrastructure/docker/start /usr/local/bin/
+# Only ./highwater up provides for the external services of services.yml.
+ENV HIGHWATER_EXTERNAL_SERVICES=false
 WORKDIR /application
 
 # Each program runs once while its image is built. The JVM stores what it learns about the classes in an AOT cache, and

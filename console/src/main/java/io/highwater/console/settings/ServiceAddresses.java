@@ -9,14 +9,14 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /// The root URL of each service of `services.yml`: the setting `highwater.console.NAME`, or else its port on this
-/// machine. An external service has no default, because it may run anywhere.
+/// machine.
 @Component
 public final class ServiceAddresses {
     private final Map<String, String> byService = new TreeMap<>();
 
     public ServiceAddresses(Environment environment) {
         for (ServiceDefinition service : ServiceCatalog.current().applications()) {
-            String usual = service.external() ? "" : "http://localhost:" + service.port();
+            String usual = "http://localhost:" + service.port();
             byService.put(service.name(), environment.getProperty("highwater.console." + service.name(), usual));
         }
         byService.remove(ServiceCatalog.CONSOLE);

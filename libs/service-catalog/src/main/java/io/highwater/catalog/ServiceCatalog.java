@@ -13,6 +13,7 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 /// The services of the platform, in the order of `services.yml`. Immutable.
 public record ServiceCatalog(List<ServiceDefinition> services) {
     public static final String FILE = "services.yml";
+    public static final String FILE_VARIABLE = "HIGHWATER_SERVICES_FILE";
 
     // The platform's own programs, which every list has.
     public static final String RELAY = "outbox-relay";
@@ -25,16 +26,23 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
         services = List.copyOf(services);
     }
 
-    /// The file that `HIGHWATER_SERVICES_FILE` names, or else the one that this program was built with.
-    /// It is read once.
+    /// The [#givenFile], or else the list that this program was built with. It is read once.
+    /// `HIGHWATER_EXTERNAL_SERVICES=false` leaves out the external services.
     ///
     /// @throws ServiceCatalogException if it is unreadable or invalid
     public static synchronized ServiceCatalog current() {
         if (current == null) {
-            String file = System.getenv().getOrDefault("HIGHWATER_SERVICES_FILE", "");
-            current = file.isBlank() ? packed() : read(Path.of(file));
+            var listed = givenFile().map(ServiceCatalog::read).orElseGet(ServiceCatalog::packed);
+            current = "false".equals(System.getenv("HIGHWATER_EXTERNAL_SERVICES")) ? listed.withoutExternal() : listed;
         }
         return current;
+    }
+
+    /// The absolute path of the file that [#FILE_VARIABLE] names.
+    public static Optional<Path> givenFile() {
+        return Optional.ofNullable(System.getenv(FILE_VARIABLE))
+                .filter(file -> !file.isBlank())
+                .map(file -> Path.of(file).toAbsolutePath());
     }
 
     /// @throws ServiceCatalogException if the file is unreadable or invalid
@@ -63,6 +71,11 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
     public ServiceDefinition get(String name) {
         return find(name)
                 .orElseThrow(() -> new ServiceCatalogException("%s has no service '%s'".formatted(FILE, name)));
+    }
+
+    public ServiceCatalog withoutExternal() {
+        return new ServiceCatalog(
+                services.stream().filter(service -> !service.external()).toList());
     }
 
     public List<String> databases() {
@@ -100,8 +113,7 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
 
     /// The Maven modules of all services that are not external.
     public List<String> modules() {
-        return services.stream()
-                .filter(service -> !service.external())
+        return withoutExternal().services.stream()
                 .map(ServiceDefinition::module)
                 .distinct()
                 .toList();

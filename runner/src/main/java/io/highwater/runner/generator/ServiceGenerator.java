@@ -20,13 +20,16 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
     /// Exclusive. The ports from 8090 on would meet those of the brokers under `--port-offset 1000`.
     private static final int PORTS_END = 8080;
 
+    /// Projects do not know of each other, so their names spread them over so many ports below those of the modules.
+    private static final int PROJECT_PORTS = 40;
+
     /// @param changed the files that existed before
     /// @param byHand  texts for which a file had no place, each with the name of that file
     public record Result(int port, List<Path> changed, List<String> byHand) {}
 
     /// A module of the checkout, with its entries in the other files. It passes over a file that has been deleted.
     public Result addModule() throws IOException {
-        ServiceTemplate template = template();
+        ServiceTemplate template = template(ServiceTemplate.PORT);
         var changed = new LinkedHashMap<Path, String>();
         var byHand = new ArrayList<String>();
         for (var entries : template.insertions().entrySet()) {
@@ -50,7 +53,8 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
     ///
     /// @param folder absolute; new, or with only hidden entries such as `.git`
     public void writeProject(Path folder) throws IOException {
-        ServiceTemplate template = template();
+        ServiceTemplate template =
+                template(ServiceTemplate.PORT - 1 - Math.floorMod(name.text().hashCode(), PROJECT_PORTS));
         if (Files.isDirectory(folder) && !namesIn(folder).stream().allMatch(entry -> entry.startsWith("."))) {
             throw new PlatformException("%s is not empty; name the project's own folder, such as %s"
                     .formatted(folder, folder.resolve(name.text())));
@@ -61,7 +65,7 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
         write(files, Map.of());
     }
 
-    private ServiceTemplate template() throws IOException {
+    private ServiceTemplate template(int firstPort) throws IOException {
         if (!Files.isDirectory(checkout.resolve(ServiceTemplate.FOLDER))) {
             throw new PlatformException(
                     "'new' needs the sources, and %s has no %s".formatted(checkout, ServiceTemplate.FOLDER));
@@ -69,13 +73,13 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
         // Not the list that this runner was built with, which lacks what was added since.
         var catalog = ServiceCatalog.read(checkout.resolve(ServiceCatalog.FILE));
         refuseTakenName(catalog);
-        return new ServiceTemplate(checkout, name, freePort(catalog));
+        return new ServiceTemplate(checkout, name, freePort(catalog, firstPort));
     }
 
     private void refuseTakenName(ServiceCatalog catalog) throws IOException {
+        catalog.services().forEach(other -> refuseIf(name.collidesWith(other.name()), "the service " + other.name()));
         var topics = Set.of(name.database() + "_events", name.database() + "_commands");
         for (ServiceDefinition other : catalog.services()) {
-            refuseIf(name.collidesWith(other.name()), "the service " + other.name());
             refuseIf(name.collidesWith(other.database()), "the database of " + other.name());
             refuseIf(
                     Stream.concat(other.reads().stream(), other.writes().stream())
@@ -101,15 +105,15 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
         }
     }
 
-    private int freePort(ServiceCatalog catalog) throws IOException {
+    private int freePort(ServiceCatalog catalog, int first) throws IOException {
         var listed = catalog.services().stream().map(ServiceDefinition::port).toList();
-        for (int port = ServiceTemplate.PORT; port < PORTS_END; port++) {
+        for (int port = first; port < PORTS_END; port++) {
             if (!listed.contains(port) && !contains(".env", "=%s\\b".formatted(port))) {
                 return port;
             }
         }
         throw new PlatformException("the ports %s to %s are all taken; give a service in %s another one"
-                .formatted(ServiceTemplate.PORT, PORTS_END - 1, ServiceCatalog.FILE));
+                .formatted(first, PORTS_END - 1, ServiceCatalog.FILE));
     }
 
     private boolean contains(String path, String regex) throws IOException {

@@ -197,6 +197,7 @@ public final class Applications {
                     .filter(name -> name.startsWith("HIGHWATER_KAFKA_"))
                     .forEach(name -> environment.put(name, ""));
         }
+        ServiceCatalog.givenFile().ifPresent(file -> environment.put(ServiceCatalog.FILE_VARIABLE, file.toString()));
         // The files keep all details. The narrator shortens the lines.
         environment.put("HIGHWATER_LOG_FORMAT", "full");
         environment.put("HIGHWATER_POSTGRES_HOST", "localhost");

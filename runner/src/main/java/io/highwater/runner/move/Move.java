@@ -1,5 +1,7 @@
 package io.highwater.runner.move;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.kafka.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
@@ -71,6 +73,13 @@ public record Move(
             throw new PlatformException(
                     "the platform was started without %s; stop that, and start the whole platform before a move"
                             .formatted(String.join(", ", without)));
+        }
+        for (ServiceDefinition service : ServiceCatalog.current().services()) {
+            if (service.external() && directory.ports().isInUse(service.name())) {
+                throw new PlatformException(
+                        "%1$s is external and runs; stop it, and start it after the move with the new run/%1$s.env"
+                                .formatted(service.name()));
+            }
         }
     }
 

@@ -16,8 +16,7 @@ public record Instance(String service, int number) {
 
     /// Those that can have several instances, in the order of their start.
     public static List<String> scalableServices() {
-        return ServiceCatalog.current().applications().stream()
-                .filter(service -> !service.external())
+        return ServiceCatalog.current().withoutExternal().applications().stream()
                 .map(ServiceDefinition::name)
                 .filter(name -> !name.equals(Ports.CONSOLE))
                 .toList();

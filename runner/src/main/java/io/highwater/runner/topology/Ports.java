@@ -173,6 +173,11 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 .toList();
     }
 
+    /// Whether something listens on the port of a process.
+    public boolean isInUse(String name) {
+        return !isFree(of(name));
+    }
+
     private boolean isNeeded(String name) {
         return Instance.named(name).isFirst() && (isBrokerBundled() || !isBroker(name));
     }

@@ -15,7 +15,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
     private static final int ROW = 56;
 
     /// About the width of a letter of a name.
-    private static final int LETTER = 7;
+    private static final int LETTER = 8;
 
     private static final int HEIGHT = 42;
     private static final int FRAME_MARGIN = 10;
@@ -30,7 +30,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
     record Box(Station station, int x, int y, int width, String note) {
         /// The name, shortened to fit.
         String caption() {
-            int letters = (width - FRAME_MARGIN) / LETTER;
+            int letters = width / LETTER;
             String name = station.name();
             return name.length() <= letters ? name : name.substring(0, letters - 1) + "…";
         }
@@ -58,7 +58,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
         }
         for (var outbox : Topology.OUTBOXES) {
             int y = TOP + lastRow * services.size() / Topology.OUTBOXES.size();
-            services.add(new Box(stations.service(outbox.service()), 1, y, 152, ""));
+            services.add(new Box(stations.service(outbox.service()), 1, y, 160, ""));
             outboxes.add(new Box(stations.outbox(outbox), 177, y, 108, ""));
             sources.add(new Box(stations.source(outbox), 387, y, 108, ""));
             edges.add(edge(services.getLast(), outboxes.getLast(), sources.getLast()));
@@ -73,8 +73,8 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
             consumers.add(box);
             edges.add(edge(Objects.requireNonNull(topics.get(subscription.topic())), box, box));
         }
-        var providers = new Box(stations.providers(), 1, TOP + lastRow, 152, "");
-        edges.add(new Edge("M77 %sV%s".formatted(services.getLast().y + HEIGHT, providers.y), isRed(providers), false));
+        var providers = new Box(stations.providers(), 1, TOP + lastRow, 160, "");
+        edges.add(new Edge("M81 %sV%s".formatted(services.getLast().y + HEIGHT, providers.y), isRed(providers), false));
         services.add(providers);
         return new Drawing(
                 List.of(
