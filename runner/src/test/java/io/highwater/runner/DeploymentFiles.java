@@ -40,9 +40,7 @@ public record DeploymentFiles(Path checkout) {
             assertBuilt(module);
         }
         var watched = new ArrayList<String>();
-        for (ServiceDefinition service : catalog.services().stream()
-                .filter(service -> !service.external())
-                .toList()) {
+        for (ServiceDefinition service : catalog.withoutExternal().services()) {
             assertInCompose(service);
             if (service.hasDatabase()) {
                 assertDatabase(service);

@@ -3,20 +3,26 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// One data directory with `up --light --tiered`, a service that its user starts, a real Zipkin, and then without both.
+/// One data directory with `up --light --tiered`, a service that its user starts, one that is added to the list and
+/// a real Zipkin; then without them.
 @Tag("full")
 class LightPlatformIT {
     private static final int PORT_OFFSET = 4_000;
@@ -26,8 +32,10 @@ class LightPlatformIT {
 
     @Test
     void anOrderIsOneTraceAndOutlivesTheCommonJvm() throws IOException, InterruptedException, ExecutionException {
+        var added = new AddedService(folder.resolve("services.yml"));
         try (var zipkin = new Zipkin(folder.resolve("zipkin.log"));
-                var platform = Platform.stopped(folder.resolve("platform"), PORT_OFFSET, zipkin.environment())) {
+                var platform = Platform.stopped(
+                        folder.resolve("platform"), PORT_OFFSET, both(zipkin.environment(), added.add()))) {
             zipkin.awaitStart();
             assertThat(platform.up(
                             "--light",
@@ -37,7 +45,8 @@ class LightPlatformIT {
                             "--secure",
                             "--brokers=1",
                             "--no-class-archives"))
-                    .contains("payment-service is left out", "orders_events is kept for ever");
+                    .contains("payment-service is left out", "orders_events is kept for ever")
+                    .containsPattern("courier +healthy");
             assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
                             .output())
                     .contains("started without payment-service");
@@ -68,6 +77,7 @@ class LightPlatformIT {
                 payments.destroyForcibly().waitFor();
             }
 
+            added.assertReactsTo(first, platform);
             var history = new TieredEvents(platform);
             List<String> events = history.of(first);
             history.moveToTheStore();
@@ -79,6 +89,7 @@ class LightPlatformIT {
             platform.runner(PATIENCE, "down");
             assertThat(platform.log(Arrangement.HOST)).doesNotContain("cannot start");
 
+            added.remove();
             // Only what an order needs, to start sooner.
             platform.up(
                     "--no-class-archives",
@@ -99,7 +110,17 @@ class LightPlatformIT {
         }
     }
 
+    private static Map<String, String> both(Map<String, String> first, Map<String, String> second) {
+        var all = new HashMap<>(first);
+        all.putAll(second);
+        return all;
+    }
+
     private static void assertOneTrace(String trace, List<Zipkin.Span> all) {
+        var withOutboxAndRelay = Stream.concat(
+                        ServiceCatalog.current().databaseOwners().stream().map(ServiceDefinition::name),
+                        Stream.of(AddedService.NAME, Ports.RELAY))
+                .toList();
         var ids = all.stream().map(Zipkin.Span::id).collect(Collectors.toSet());
         var spans = all.stream().filter(span -> span.trace().equals(trace)).toList();
 
@@ -109,7 +130,9 @@ class LightPlatformIT {
                 .containsExactly("http post /orders");
         assertThat(spans)
                 .extracting(Zipkin.Span::service)
-                .containsOnly(
+                .isSubsetOf(withOutboxAndRelay)
+                .contains(
+                        AddedService.NAME,
                         ShopServices.ORDER,
                         Ports.RELAY,
                         ShopServices.SAGA,

@@ -2,7 +2,8 @@ package io.highwater.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.contracts.Topics;
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.catalog.ServiceDefinition;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import io.highwater.testing.kafka.Certificates;
@@ -40,22 +41,20 @@ class SecuredApacheKafkaIT {
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";
 
-    private static final List<String> GROUPS = List.of(
-            "order-service",
-            "inventory-service",
-            "payment-service",
-            "saga-orchestrator",
-            "notification-service",
-            "notification-dead-letter-worker");
-    private static final List<String> CONSUMED = List.of(
-            Topics.ORDERS_EVENTS,
-            Topics.ORDER_COMMANDS,
-            Topics.INVENTORY_COMMANDS,
-            Topics.PAYMENT_COMMANDS,
-            Topics.SAGA_REPLIES,
-            Topics.NOTIFICATIONS_DLQ);
-    private static final List<String> ONLY_PUBLISHED =
-            List.of(Topics.INVENTORY_EVENTS, Topics.PAYMENT_EVENTS, Topics.NOTIFICATIONS_PARKED);
+    private static final List<ServiceDefinition> SERVICES = ServiceCatalog.current().services().stream()
+            .filter(ServiceDefinition::hasDatabase)
+            .toList();
+    private static final List<String> GROUPS =
+            SERVICES.stream().map(ServiceDefinition::name).toList();
+    private static final List<String> CONSUMED = SERVICES.stream()
+            .flatMap(service -> service.reads().stream())
+            .distinct()
+            .toList();
+    private static final List<String> ONLY_PUBLISHED = SERVICES.stream()
+            .flatMap(service -> service.writes().stream())
+            .filter(topic -> !CONSUMED.contains(topic))
+            .distinct()
+            .toList();
     private static final List<String> QUARANTINE = List.of("outbox_quarantine", "outbox_quarantine_decisions");
 
     private final Path directory = Platform.emptyFolder("platform-behind-a-login");

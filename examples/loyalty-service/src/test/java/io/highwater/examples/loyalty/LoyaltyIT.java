@@ -8,14 +8,11 @@ import io.highwater.contracts.Topics;
 import io.highwater.contracts.orders.OrderConfirmed;
 import io.highwater.contracts.orders.OrderReturned;
 import io.highwater.outbox.MessageTypes;
-import io.highwater.testing.Postgres;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +41,7 @@ class LoyaltyIT {
     static {
         TestDatabase.useForServices();
         TestBroker.useForServices();
-        createDatabase();
+        TestDatabase.create("loyalty");
     }
 
     private static final Path RELAY_LOG = Path.of("target", "relay.log");
@@ -66,7 +63,7 @@ class LoyaltyIT {
     @BeforeAll
     static void startRelay() throws IOException {
         var jar = System.getProperty("relay.jar", "../../outbox-relay/target/outbox-relay.jar");
-        var command = new ArrayList<>(List.of(
+        var command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -74,14 +71,12 @@ class LoyaltyIT {
                 "-jar",
                 jar,
                 "--server.port=0",
+                "--highwater.catalog.relay-sources=false",
                 "--highwater.relay.sources.loyalty.database=loyalty",
                 "--highwater.relay.bootstrap-servers=" + TestBroker.bootstrapServers(),
                 "--highwater.relay.host=" + TestDatabase.host(),
                 "--highwater.relay.port=" + TestDatabase.port(),
-                "--highwater.relay.data-directory=" + directory));
-        for (var other : List.of("orders", "inventory", "payments", "sagas", "notifications")) {
-            command.add("--highwater.relay.sources.%s.enabled=false".formatted(other));
-        }
+                "--highwater.relay.data-directory=" + directory);
         // With this JVM's output, a relay that outlives the test would keep the build waiting.
         relay = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -142,19 +137,5 @@ class LoyaltyIT {
             });
         }
         return found;
-    }
-
-    private static void createDatabase() {
-        try (var connection = DriverManager.getConnection(
-                        TestDatabase.jdbcUrl("postgres"), Postgres.SUPERUSER, Postgres.SUPERUSER);
-                var statement = connection.createStatement()) {
-            for (var sql : Files.readString(Path.of("database.sql")).split(";")) {
-                if (!sql.isBlank()) {
-                    statement.execute(sql);
-                }
-            }
-        } catch (IOException | SQLException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -22,9 +22,9 @@ class EmbeddedRelayIT {
     void eachMissingPrerequisiteIsOneSentenceAndThenRowsAreRelayedOnce(EmbeddedBroker broker) throws SQLException {
         var login = new PGSimpleDataSource();
         login.setURL(URL);
-        login.setUser("courier");
+        login.setUser("stranger");
         login.setPassword("secret");
-        execute("CREATE ROLE courier LOGIN PASSWORD 'secret'");
+        execute("CREATE ROLE stranger LOGIN PASSWORD 'secret'");
         assertRefused(broker, login, "table public.outbox_event does not exist in database postgres");
         execute("""
             CREATE TABLE outbox_event (
@@ -39,10 +39,10 @@ class EmbeddedRelayIT {
         execute("CREATE PUBLICATION outbox FOR TABLE outbox_event");
         assertRefused(broker, login, "publication outbox does not publish the inserts of table public.outbox_event");
         execute("ALTER PUBLICATION outbox SET (publish_via_partition_root = true)");
-        assertRefused(broker, login, "run GRANT SELECT ON public.outbox_event TO courier");
-        execute("GRANT SELECT ON outbox_event TO courier");
-        assertRefused(broker, login, "run ALTER ROLE courier REPLICATION");
-        execute("ALTER ROLE courier REPLICATION");
+        assertRefused(broker, login, "run GRANT SELECT ON public.outbox_event TO stranger");
+        execute("GRANT SELECT ON outbox_event TO stranger");
+        assertRefused(broker, login, "run ALTER ROLE stranger REPLICATION");
+        execute("ALTER ROLE stranger REPLICATION");
         // Of two outboxes, the relay reads the one in the publication outbox.
         execute("CREATE TABLE fee_event (LIKE outbox_event); CREATE PUBLICATION fees FOR TABLE fee_event");
 

@@ -1,0 +1,56 @@
+package io.highwater.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.catalog.ServiceCatalog;
+import io.highwater.files.TextFile;
+import io.highwater.runner.topology.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/// A list of services that also has the one of `service-template`, unless the checkout has added that itself.
+record AddedService(Path list) {
+    static final String NAME = "courier";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Path CHECKOUT = Path.of(System.getProperty("repository.root"));
+    private static final String ENTRY = """
+
+        courier:
+          module: service-template
+          port: 8001
+          database: courier
+          reads: [orders_events, courier_commands]
+          writes: [courier_events, saga_replies]
+        """;
+
+    /// Returns the variable that gives a platform this list.
+    Map<String, String> add() throws IOException {
+        write(ServiceCatalog.current().find(NAME).isPresent() ? "" : ENTRY);
+        return Map.of(ServiceCatalog.FILE_VARIABLE, list.toString());
+    }
+
+    void remove() throws IOException {
+        write("");
+    }
+
+    /// The runner, the relay, the ACLs and the console know it only from the list.
+    void assertReactsTo(String shippedOrder, Platform platform) {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            assertThat(platform.ask(Ports.CONSOLE, "GET", "/cluster/topics/courier_events/records")
+                            .body())
+                    .contains(shippedOrder);
+            assertThat(platform.ask(Ports.CONSOLE, "GET", "/").body())
+                    .contains("id=\"service-courier\" data-tone=\"good\"", "id=\"source-courier\" data-tone=\"good\"");
+            assertThat(platform.runner(TIMEOUT, "logs", NAME).output()).contains(shippedOrder);
+        });
+    }
+
+    private void write(String addition) throws IOException {
+        Files.writeString(list, TextFile.read(CHECKOUT.resolve(ServiceCatalog.FILE)) + addition);
+    }
+}
