@@ -164,7 +164,7 @@ final class Platform implements AutoCloseable {
         return this;
     }
 
-    /// The first one, from which five services start with half of the work.
+    /// The first one, from which three services start with half of the work.
     private void awaitClassArchive() {
         await().alias("the runner has archived the classes of order-service")
                 .atMost(START)

@@ -101,7 +101,7 @@ public record Launcher(Installation installation) {
         programs().keepOnly(current);
     }
 
-    /// The program whose archive another one uses: the first whose libraries it has too. So those with JPA share one.
+    /// The program whose archive another one uses: the first whose libraries it has too.
     private String trainerOf(String service) throws IOException {
         Program program = program(service);
         for (String other : applicationModules()) {
