@@ -112,6 +112,8 @@
     <test.aws.arguments/>
     <!-- Tests that hang fail their module after this time. 0 is no limit. -->
     <test.module.seconds>1800</test.module.seconds>
+    <!-- The same for system-tests, which needs more than half an hour on two slow cores. -->
+    <test.system.seconds>3000</test.system.seconds>
     <!-- Tests with the tag full run only in the full tier, or by name. Not Surefire's property excludedGroups,
          which it would take in place of an empty value. -->
     <excluded.tags>full</excluded.tags>
@@ -1024,6 +1026,7 @@
       <properties>
         <excluded.tags/>
         <test.module.seconds>0</test.module.seconds>
+        <test.system.seconds>0</test.system.seconds>
       </properties>
       <build>
         <plugins>

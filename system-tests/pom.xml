@@ -17,6 +17,7 @@
     <platform.data>${project.build.directory}/platform</platform.data>
     <apache.kafka.nodes>1</apache.kafka.nodes>
     <platform.port.offset>3000</platform.port.offset>
+    <test.module.seconds>${test.system.seconds}</test.module.seconds>
   </properties>
 
   <dependencies>
