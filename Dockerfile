@@ -24,6 +24,7 @@ FROM build-broker AS build-services
 COPY .env services.yml ./
 COPY infrastructure/postgres infrastructure/postgres
 COPY libs libs
+COPY testing testing
 COPY order-service order-service
 COPY inventory-service inventory-service
 COPY payment-service payment-service

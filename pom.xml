@@ -20,6 +20,7 @@
     <module>build/manual</module>
     <module>broker-node</module>
     <module>libs</module>
+    <module>testing</module>
     <module>order-service</module>
     <module>inventory-service</module>
     <module>payment-service</module>

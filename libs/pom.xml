@@ -30,11 +30,6 @@
     <module>saga-participant</module>
     <module>service-catalog</module>
     <module>service-defaults</module>
-    <module>testing/apache-kafka-testing</module>
-    <module>testing/highwater-testcontainers</module>
-    <module>testing/platform-testing</module>
-    <module>testing/reserved-ports</module>
-    <module>testing/test-kit</module>
   </modules>
 
   <properties>

@@ -63,11 +63,13 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         }
     }
 
-    /// The public types of the libraries outside of `internal`, [#OF_THE_BROKER], and all that their signatures name.
+    /// The public types of libraries and test support outside of `internal`, [#OF_THE_BROKER], and all that their
+    /// signatures name.
     ///
     /// @throws NoSuchFileException if a module is not built: a baseline without its types would let them go
     static OfferedTypes of(Path checkout) throws IOException {
         var all = classesBelow(checkout.resolve("libs"));
+        all.putAll(classesBelow(checkout.resolve("testing")));
         var open = new ArrayDeque<>(OF_THE_BROKER);
         all.forEach((name, type) -> {
             if (isVisible(type.flags().flagsMask()) && !name.contains("$") && !name.contains("/internal/")) {

@@ -34,8 +34,7 @@ public final class PackagedBroker {
         var docker = repository.resolve("infrastructure/docker");
         return new ImageFromDockerfile("highwater/broker:packaged", false)
                 .withFileFromPath(
-                        "Dockerfile",
-                        repository.resolve("libs/testing/highwater-testcontainers/src/test/docker/Dockerfile"))
+                        "Dockerfile", repository.resolve("testing/highwater-testcontainers/src/test/docker/Dockerfile"))
                 .withFileFromPath("broker-server.jar", jar, READABLE)
                 .withFileFromPath("java.options", repository.resolve("infrastructure/java/broker.options"), READABLE)
                 .withFileFromPath("bin/start", docker.resolve("start"), EXECUTABLE)

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.highwater</groupId>
-    <artifactId>libs</artifactId>
+    <artifactId>testing</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
 
   <artifactId>highwater-testcontainers</artifactId>
@@ -64,7 +64,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <repository>${project.basedir}/../../..</repository>
+            <repository>${project.basedir}/../..</repository>
           </systemPropertyVariables>
         </configuration>
       </plugin>

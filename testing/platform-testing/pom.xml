@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.highwater</groupId>
-    <artifactId>libs</artifactId>
+    <artifactId>testing</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
 
   <artifactId>platform-testing</artifactId>
@@ -72,7 +72,7 @@
       </resource>
       <!-- The tests use the same databases and roles as the platform. -->
       <resource>
-        <directory>${project.basedir}/../../../infrastructure/postgres</directory>
+        <directory>${project.basedir}/../../infrastructure/postgres</directory>
         <targetPath>infrastructure/postgres</targetPath>
         <includes>
           <include>init.sql</include>
