@@ -38,7 +38,7 @@
     <module>examples/work-queue</module>
     <module>examples/tutorial</module>
     <module>console</module>
-    <module>application-host</module>
+    <module>runner/application-host</module>
     <module>runner</module>
     <module>system-tests</module>
     <module>build/api</module>

@@ -16,7 +16,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${checkout}/application-host/target/application-host.jar</source>
+      <source>${checkout}/runner/application-host/target/application-host.jar</source>
       <outputDirectory>programs</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

@@ -69,7 +69,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
     }
 
     public Path hostJar() {
-        return jar("application-host", "application-host");
+        return jar("runner/application-host", "application-host");
     }
 
     Path serviceJar(String service) {

@@ -5,7 +5,7 @@
     <groupId>io.highwater</groupId>
     <artifactId>highwater</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>application-host</artifactId>
