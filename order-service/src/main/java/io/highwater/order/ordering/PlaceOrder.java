@@ -5,16 +5,17 @@ import io.highwater.outbox.UuidV7;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Component;
+import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: stores a new order and announces it, in one transaction.
-@Component
+/// Places, cancels and returns orders for customers. Each change is stored with its event in one transaction.
+@Service
 public class PlaceOrder {
     private static final Logger LOG = LoggerFactory.getLogger(PlaceOrder.class);
 
@@ -49,6 +50,40 @@ public class PlaceOrder {
         AfterCommit.run(() ->
                 LOG.info("{} orders {} for {}", userId, inWords(items), BigDecimal.valueOf(order.totalCents(), 2)));
         return new Placement.Placed(order);
+    }
+
+    /// Asks the order's saga to compensate.
+    ///
+    /// @param reason in the customer's words; may be empty
+    /// @return empty when there is no such order
+    @Transactional
+    public Optional<Answer> cancel(UUID id, String reason) {
+        return orders.findForUpdate(id).map(order -> {
+            var answer = order.cancel(reason, clock.instant(), UuidV7.next(clock));
+            if (answer instanceof Answer.Accepted) {
+                var request = order.cancelled().orElseThrow();
+                announcements.announce(request.eventId(), order.eventOf(request));
+                AfterCommit.run(() -> LOG.info("{} asks to cancel the order", order.userId()));
+            }
+            return answer;
+        });
+    }
+
+    /// Starts the saga of a return.
+    ///
+    /// @param why in the customer's words; may be empty
+    /// @return empty when there is no such order
+    @Transactional
+    public Optional<Answer> giveBack(UUID id, String why) {
+        return orders.findForUpdate(id).map(order -> {
+            var answer = order.giveBack(why, clock.instant(), UuidV7.next(clock));
+            if (answer instanceof Answer.Accepted) {
+                var change = order.latestChange();
+                announcements.announce(change.eventId(), order.eventOf(change));
+                AfterCommit.run(() -> LOG.info("{} asks to return the order", order.userId()));
+            }
+            return answer;
+        });
     }
 
     private static String inWords(List<Item> items) {

@@ -4,12 +4,13 @@ import io.highwater.order.ordering.Answer;
 import io.highwater.order.ordering.Answer.Alternative;
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.Orders;
-import io.highwater.order.ordering.ServeCustomer;
+import io.highwater.order.ordering.PlaceOrder;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Text;
 import io.highwater.outbox.web.Violation;
 import io.highwater.outbox.web.Violations;
 import io.highwater.rest.Caller;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,15 +33,16 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerController {
     private static final int MAX_REASON_CHARS = 500;
 
-    private final ServeCustomer customers;
+    private final PlaceOrder placeOrder;
     private final Orders orders;
 
-    CustomerController(ServeCustomer customers, Orders orders) {
+    CustomerController(PlaceOrder placeOrder, Orders orders) {
         this.orders = orders;
-        this.customers = customers;
+        this.placeOrder = placeOrder;
     }
 
-    /// Body of both requests; it may be left out.
+    /// Body of both requests; it may be left out. Generated clients know it by the name of its schema.
+    @Schema(name = "Wish")
     record Wish(@Text(max = MAX_REASON_CHARS) @Nullable String reason) {
         static String reasonOf(@Nullable Wish wish, Errors errors) {
             Violations.refuse(errors);
@@ -54,7 +56,7 @@ class CustomerController {
     ResponseEntity<OrderResource> cancel(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return answer(id, customers.cancel(own(id), Wish.reasonOf(wish, errors)));
+            return answer(id, placeOrder.cancel(own(id), Wish.reasonOf(wish, errors)));
         }
     }
 
@@ -64,7 +66,7 @@ class CustomerController {
     ResponseEntity<OrderResource> giveBack(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return answer(id, customers.giveBack(own(id), Wish.reasonOf(wish, errors)));
+            return answer(id, placeOrder.giveBack(own(id), Wish.reasonOf(wish, errors)));
         }
     }
 
