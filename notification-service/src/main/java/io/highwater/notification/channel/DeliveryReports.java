@@ -12,10 +12,4 @@ public interface DeliveryReports {
     /// @param attempt the one that sent the message, as in [OutboundMessage], or [#LATEST_ATTEMPT]
     /// @param result  [SendResult.Sent] when it has arrived; never [SendResult.Unknown]
     void heard(UUID deliveryId, int attempt, SendResult result);
-
-    /// @deprecated use [#heard], which can tell a repeated report from a new one
-    @Deprecated
-    default void undelivered(UUID deliveryId, SendResult result) {
-        heard(deliveryId, LATEST_ATTEMPT, result);
-    }
 }

@@ -175,16 +175,6 @@ public class Delivery extends Aggregate<UUID> {
         return true;
     }
 
-    /// @throws IllegalStateException when it was not sent
-    /// @deprecated name the attempt, so that a repeated report can be told from a new one
-    @Deprecated
-    public void onReport(SendResult result, Instant now, RetryPolicy retries) {
-        if (status != DeliveryStatus.SENT) {
-            throw new IllegalStateException("no report is expected while " + status);
-        }
-        onReport(DeliveryReports.LATEST_ATTEMPT, result, now, retries);
-    }
-
     private boolean isNews(int attempt, SendResult result) {
         if (result instanceof SendResult.Sent) {
             return inDoubt || (status.isDeadLetter() && lease == null);

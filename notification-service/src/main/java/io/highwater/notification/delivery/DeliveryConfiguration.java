@@ -3,6 +3,7 @@ package io.highwater.notification.delivery;
 import io.highwater.notification.channel.Providers;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.notification.mode.WorkerMode;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
@@ -55,5 +56,12 @@ class DeliveryConfiguration {
             OutageLog databaseOutages) {
         return new Dispatcher(
                 DeliveryStatus.RETRYING, turns, sender, providers, log, scope, settings, clock, databaseOutages);
+    }
+
+    /// Has the hourly clean-up delete deliveries that ended long ago.
+    @Bean
+    @DeadLetterWorkerMode
+    Expiry deliveryExpiry(Deliveries deliveries, DeliverySettings settings, Clock clock) {
+        return new Expiry("deliveries", settings.keep(), clock, deliveries::deleteEndedBefore);
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.notification.delivery;
 
+import io.highwater.contracts.Topics;
 import io.highwater.contracts.orders.CancellationRequested;
 import io.highwater.contracts.orders.OrderConfirmed;
 import io.highwater.contracts.orders.OrderEvent;
@@ -9,6 +10,7 @@ import io.highwater.contracts.orders.OrderReturned;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.contracts.orders.ReturnRejected;
 import io.highwater.contracts.orders.ReturnRequested;
+import io.highwater.notification.mode.WorkerMode;
 import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.UserPreferences;
 import io.highwater.outbox.AfterCommit;
@@ -19,12 +21,14 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.stereotype.Service;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Use case: an order event becomes a delivery on each channel that the user wants to hear of it on. Nothing is sent
 /// here; that happens after the commit.
-@Service
+@Component
+@WorkerMode
 public class NotifyUser {
     private static final Logger LOG = LoggerFactory.getLogger(NotifyUser.class);
 
@@ -48,6 +52,7 @@ public class NotifyUser {
     }
 
     /// Does nothing for an event that was told before, or that is older than the erasure of its user.
+    @KafkaListener(groupId = "notification-service", topics = Topics.ORDERS_EVENTS)
     @Transactional
     public void handle(OrderEvent event, Envelope envelope) {
         var recipient = deliveries.lockRecipient(event.userId(), envelope.id(), timeOf(event));

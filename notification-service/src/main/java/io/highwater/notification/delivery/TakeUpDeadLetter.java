@@ -1,15 +1,19 @@
 package io.highwater.notification.delivery;
 
+import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
+import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.outbox.AfterCommit;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Service;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Use case: the dead letter worker takes a failed delivery into its care.
-@Service
+@Component
+@DeadLetterWorkerMode
 public class TakeUpDeadLetter {
     private static final Logger LOG = LoggerFactory.getLogger(TakeUpDeadLetter.class);
 
@@ -21,6 +25,7 @@ public class TakeUpDeadLetter {
 
     /// Harmless for a delivery that was taken up before. PostgreSQL shows a commit to the relay before it shows it to
     /// others, so the dead letter may be here first: reading for update waits for its transaction.
+    @KafkaListener(groupId = "notification-dead-letter-worker", topics = Topics.NOTIFICATIONS_DLQ)
     @Transactional
     public void handle(DeliveryFailed failed) {
         var found = deliveries.findForUpdate(new UUID[] {failed.deliveryId()});
