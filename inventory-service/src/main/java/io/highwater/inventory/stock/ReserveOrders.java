@@ -76,7 +76,7 @@ public class ReserveOrders {
     /// All of the demand, or nothing; nothing either when it was released before it arrived.
     @Transactional
     public void reserve(UUID sagaId, UUID orderId, Demand demand) {
-        steps.carryOut(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, demand));
+        steps.executeOnce(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, demand));
     }
 
     private InventoryReply reserveOnce(UUID sagaId, UUID orderId, Demand demand) {
@@ -113,7 +113,7 @@ public class ReserveOrders {
     /// Compensation: afterwards nothing is set aside for the order, and nothing will be.
     @Transactional
     public void release(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, RELEASE, InventoryReply.class, () -> releaseOnce(sagaId, orderId));
+        steps.executeOnce(sagaId, RELEASE, InventoryReply.class, () -> releaseOnce(sagaId, orderId));
     }
 
     private InventoryReply releaseOnce(UUID sagaId, UUID orderId) {
@@ -163,7 +163,7 @@ public class ReserveOrders {
     /// @throws EarlyMessageException when the reservation is not here
     @Transactional
     public void takeBack(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, RETURN, InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
+        steps.executeOnce(sagaId, RETURN, InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
     }
 
     private InventoryReply takeBackOnce(UUID sagaId, UUID orderId) {

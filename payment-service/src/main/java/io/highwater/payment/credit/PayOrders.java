@@ -80,7 +80,7 @@ public class PayOrders {
     /// Holds the amount if the credit covers it; not if it was voided before it arrived.
     @Transactional
     public void authorize(UUID sagaId, UUID orderId, String userId, long amountCents) {
-        steps.carryOut(
+        steps.executeOnce(
                 sagaId, AUTHORIZE, PaymentReply.class, () -> authorizeOnce(sagaId, orderId, userId, amountCents));
     }
 
@@ -120,7 +120,7 @@ public class PayOrders {
     /// @throws EarlyMessageException when the authorization is not here
     @Transactional
     public void capture(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, CAPTURE, PaymentReply.class, () -> captureOnce(sagaId, orderId));
+        steps.executeOnce(sagaId, CAPTURE, PaymentReply.class, () -> captureOnce(sagaId, orderId));
     }
 
     private PaymentReply captureOnce(UUID sagaId, UUID orderId) {
@@ -145,7 +145,7 @@ public class PayOrders {
     /// Compensation: afterwards nothing is held for the order, and nothing will be.
     @Transactional
     public void cancel(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, VOID, PaymentReply.class, () -> cancelOnce(sagaId, orderId));
+        steps.executeOnce(sagaId, VOID, PaymentReply.class, () -> cancelOnce(sagaId, orderId));
     }
 
     private PaymentReply cancelOnce(UUID sagaId, UUID orderId) {
@@ -175,7 +175,7 @@ public class PayOrders {
     /// @throws EarlyMessageException when the capture is not here. It belongs to another saga, so its key differs
     @Transactional
     public void refund(UUID sagaId, UUID orderId) {
-        steps.carryOut(sagaId, REFUND, PaymentReply.class, () -> refundOnce(sagaId, orderId));
+        steps.executeOnce(sagaId, REFUND, PaymentReply.class, () -> refundOnce(sagaId, orderId));
     }
 
     private PaymentReply refundOnce(UUID sagaId, UUID orderId) {

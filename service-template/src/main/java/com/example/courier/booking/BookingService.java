@@ -37,7 +37,7 @@ public class BookingService {
 
     /// The saga step. A repeated command gets the stored reply, and changes nothing.
     public void book(UUID sagaId, UUID orderId, int pieces) {
-        steps.carryOut(SAGA_REPLIES, sagaId, STEP, Reply.class, () -> {
+        steps.executeOnce(SAGA_REPLIES, sagaId, STEP, Reply.class, () -> {
             if (pieces > MAX_PIECES) {
                 return new Refused(orderId, "a booking has at most " + MAX_PIECES + " pieces");
             }

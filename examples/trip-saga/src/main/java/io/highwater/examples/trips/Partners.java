@@ -38,7 +38,7 @@ class Partners {
 
     @KafkaHandler
     void on(Book command) {
-        steps.carryOut(REPLIES, command.sagaId(), command.item(), Reply.class, () -> book(command));
+        steps.executeOnce(REPLIES, command.sagaId(), command.item(), Reply.class, () -> book(command));
     }
 
     @KafkaHandler
@@ -54,7 +54,7 @@ class Partners {
 
     @KafkaHandler
     void on(Charge command) {
-        steps.carryOut(
+        steps.executeOnce(
                 REPLIES,
                 command.sagaId(),
                 "charge",

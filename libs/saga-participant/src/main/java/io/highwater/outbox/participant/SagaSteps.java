@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The steps this service has carried out, each with its reply.
+/// Executes each step of a saga once, and stores its reply: the idempotent side of a saga participant.
 ///
 /// A missing reply makes a saga command a step again, under the same message id. The step is not repeated then:
 /// its reply is, under the id it had, so that a consumer that has already read it ignores it. So the
@@ -69,7 +69,7 @@ public class SagaSteps {
         this.clock = clock;
     }
 
-    /// Forgets the steps that were carried out more than `keep` ago. A saga's id begins with the time of its start, so
+    /// Forgets the steps that were executed more than `keep` ago. A saga's id begins with the time of its start, so
     /// the primary key leads to them.
     static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
         return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
@@ -86,21 +86,21 @@ public class SagaSteps {
         });
     }
 
-    /// As [#carryOut(String, UUID, String, Class, Supplier)], with the reply on the topic `saga_replies`.
+    /// As [#executeOnce(String, UUID, String, Class, Supplier)], with the reply on the topic `saga_replies`.
     @Transactional(propagation = Propagation.MANDATORY)
-    public <R> void carryOut(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        carryOut(DEFAULT_TOPIC, sagaId, step, replies, action);
+    public <R> void executeOnce(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        executeOnce(DEFAULT_TOPIC, sagaId, step, replies, action);
     }
 
-    /// Carries out a step if it was not before, and replies to the saga in both cases. A step that
-    /// [#compensate] has overtaken is not carried out and gets no reply.
+    /// Executes a step if it was not before, and replies to the saga in both cases. A step that
+    /// [#compensate] has overtaken is not executed and gets no reply.
     ///
     /// @param replyTopic where the saga listens; the key of the reply is the saga's id
-    /// @param step       names it among the steps that this service carries out for one saga; at most 64 characters
+    /// @param step       names it among the steps that this service executes for one saga; at most 64 characters
     /// @param replies    the class of the reply, or a sealed interface of the possible ones
     /// @param action     what the step does; its result is the reply
     @Transactional(propagation = Propagation.MANDATORY)
-    public <R> void carryOut(
+    public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
         requireName(step, MAX_STEP_CHARS);
         if (claim(sagaId, step)) {
@@ -116,14 +116,14 @@ public class SagaSteps {
     /// Compensates a step once, and replies to the saga each time. A saga also compensates a step whose result it does
     /// not know. If that step has not arrived yet, it is blocked for good, and `undo` is not called.
     ///
-    /// @param step    as it is given to `carryOut`; at most 59 characters
+    /// @param step    as it is given to `executeOnce`; at most 59 characters
     /// @param replies a sealed interface of the replies to the step and to its compensation
     /// @param undo    gets the reply to the step, which may be a refusal
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
         requireName(step, MAX_STEP_CHARS - COMPENSATION.length());
-        carryOut(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
+        executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
             // A claim that never gets a reply is the fence.
             if (!claim(sagaId, step)) {
                 stored(sagaId, step).ifPresent(stored -> undo.accept(read(stored, replies)));
@@ -135,7 +135,7 @@ public class SagaSteps {
     /// Stores a reply that was sent before the database was restored from a backup, in place of any other. Nothing is
     /// sent. If its command comes again, it gets this reply. The caller restores the step's effect.
     ///
-    /// @param step as it is given to `carryOut`
+    /// @param step as it is given to `executeOnce`
     /// @return false if the step had this reply already
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean restore(UUID sagaId, String step, UUID replyId, Object reply) {
@@ -147,6 +147,23 @@ public class SagaSteps {
         }
         store(List.of(new Done(sagaId, step, replyId, reply)));
         return true;
+    }
+
+    /// @deprecated use [#executeOnce(UUID, String, Class, Supplier)]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    @Transactional(propagation = Propagation.MANDATORY)
+    public <R> void carryOut(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        carryOut(DEFAULT_TOPIC, sagaId, step, replies, action);
+    }
+
+    /// @deprecated use [#executeOnce(String, UUID, String, Class, Supplier)]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    @Transactional(propagation = Propagation.MANDATORY)
+    public <R> void carryOut(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        executeOnce(replyTopic, sagaId, step, replies, action);
     }
 
     private static void requireName(String step, int maxChars) {

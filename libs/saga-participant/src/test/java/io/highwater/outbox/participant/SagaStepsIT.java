@@ -71,7 +71,7 @@ class SagaStepsIT {
 
     @Test
     void withoutATopicTheReplyGoesToSagaReplies() {
-        Runnable book = () -> steps.carryOut(saga, "book", Booked.class, () -> new Booked(++bookings));
+        Runnable book = () -> steps.executeOnce(saga, "book", Booked.class, () -> new Booked(++bookings));
 
         inOneBatch(book, book);
 
@@ -101,7 +101,7 @@ class SagaStepsIT {
     }
 
     private void book() {
-        steps.carryOut("trip_replies", saga, "book", HotelReply.class, () -> new Booked(++bookings));
+        steps.executeOnce("trip_replies", saga, "book", HotelReply.class, () -> new Booked(++bookings));
     }
 
     private void cancel() {
