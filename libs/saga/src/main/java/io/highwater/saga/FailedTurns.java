@@ -105,7 +105,7 @@ final class FailedTurns {
             var running = turns.running(saga);
             int attempts = Math.max(
                     MIN_ATTEMPTS,
-                    running.machine().definition().timing().mustSucceed().attempts());
+                    running.machine().definition().timing().mustSucceedPolicy().attempts());
             if (!store.putOffAmong(Set.of(saga.id()), attempts).isEmpty()) {
                 turns.store(saga, running.callOperator("could not go on in %s attempts".formatted(attempts)));
             }

@@ -43,7 +43,7 @@ abstract class BareApplication {
     static final JdbcClient JDBC =
             JdbcClient.create(new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas"));
     static final SagaDefinition<Trip> V1 = TripSaga.definition(TIMING);
-    static final SagaDefinition<Trip> V2 = TripSaga.sideBySide(TIMING);
+    static final SagaDefinition<Trip> V2 = TripSaga.parallel(TIMING);
     static final Trip ADA = new Trip("ada");
 
     final List<SagaEnded> ends = new CopyOnWriteArrayList<>();

@@ -8,7 +8,7 @@ import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Local;
 import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.Operation.Action;
-import io.highwater.saga.engine.Patience;
+import io.highwater.saga.engine.RetryPolicy;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.Step;
@@ -37,7 +37,7 @@ import org.springframework.context.event.EventListener;
 /// Code that throws or hangs is seen, and holds up no other saga.
 class FailingCodeIT extends BareApplication {
     private static final Duration LONG = Duration.ofMinutes(1);
-    private static final Patience THRICE = new Patience(Duration.ofMillis(1), Duration.ofMillis(1), 3);
+    private static final RetryPolicy THRICE = new RetryPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 3);
     private static final Timing QUICK = new Timing(Duration.ofHours(1), THRICE, THRICE);
 
     private final Semaphore gate = new Semaphore(0);

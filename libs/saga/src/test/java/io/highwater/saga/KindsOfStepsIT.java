@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.Operation.Action;
-import io.highwater.saga.engine.Patience;
+import io.highwater.saga.engine.RetryPolicy;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.Step;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class KindsOfStepsIT extends BareApplication {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Patience ONCE = new Patience(Duration.ofHours(1), Duration.ofHours(1), 1);
+    private static final RetryPolicy ONCE = new RetryPolicy(Duration.ofHours(1), Duration.ofHours(1), 1);
 
     private volatile Runnable code = () -> {};
 

@@ -1,6 +1,6 @@
 package io.highwater.orchestrator.order;
 
-import io.highwater.saga.engine.Patience;
+import io.highwater.saga.engine.RetryPolicy;
 import io.highwater.saga.engine.Timing;
 import java.time.Duration;
 import java.util.Map;
@@ -34,19 +34,19 @@ record OrderSagaSettings(
             @DefaultValue("10s") Duration first,
             @DefaultValue("5m") Duration longest,
             @DefaultValue("20") int attempts) {
-        Patience patience() {
-            return new Patience(first, longest, attempts);
+        RetryPolicy retryPolicy() {
+            return new RetryPolicy(first, longest, attempts);
         }
     }
 
     Timing timing() {
         var bySteps = steps.entrySet().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, step -> step.getValue().patience()));
+                        Map.Entry::getKey, step -> step.getValue().retryPolicy()));
         return new Timing(
                 deadline,
-                new Patience(undecided.first(), undecided.longest(), undecided.attempts()),
-                mustSucceed.patience(),
+                new RetryPolicy(undecided.first(), undecided.longest(), undecided.attempts()),
+                mustSucceed.retryPolicy(),
                 bySteps);
     }
 }

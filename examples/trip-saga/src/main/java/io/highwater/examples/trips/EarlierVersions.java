@@ -26,7 +26,7 @@ class EarlierVersions {
     @Bean
     static SagaDefinition<Trip> tripVersion2() {
         return SagaDefinition.of(TYPE, 2, Trip.class)
-                .sideBySide(book("flight"), book("hotel"), book("car"))
+                .parallel(book("flight"), book("hotel"), book("car"))
                 .step(charge())
                 .repliesOn(REPLIES)
                 .build();

@@ -31,7 +31,7 @@ class TripSagas {
     @Bean
     static SagaDefinition<Trip> tripVersion3(Invoices invoices) {
         return SagaDefinition.of(TYPE, 3, Trip.class)
-                .sideBySide(book("flight"), hotel(), book("car"))
+                .parallel(book("flight"), hotel(), book("car"))
                 .step(approval().onlyIf(Trip::needsApproval))
                 .step(charge())
                 .step(Step.local("write-invoice", ask -> {

@@ -99,7 +99,7 @@ final class Diagram<D> {
             case WAIT ->
                 stage.names().stream()
                         .flatMap(name -> definition.waitOf(name).stream())
-                        .filter(wait -> !wait.goesOn())
+                        .filter(wait -> !wait.continuesOnTimeout())
                         .map(wait -> "timed out %s, ".formatted(wait.limit()))
                         .distinct()
                         .collect(Collectors.joining("", "", "cancelled"));
@@ -133,7 +133,7 @@ final class Diagram<D> {
         if (replies.success() != null) {
             ways.add(replies.success().getSimpleName() + (replies.successChangesData() ? " (changes the data)" : ""));
         }
-        definition.waitOf(step).filter(Wait::goesOn).ifPresent(wait -> ways.add(wait.limit()));
+        definition.waitOf(step).filter(Wait::continuesOnTimeout).ifPresent(wait -> ways.add(wait.limit()));
         return ways.toString();
     }
 

@@ -122,7 +122,7 @@ final class Dispatch<D> {
 
     private Instant endOfPatience(Leg leg, String step, int attempt) {
         return draft.withinDeadline(
-                draft.now().plus(definition.patience(leg, step).wait(attempt)));
+                draft.now().plus(definition.retryPolicy(leg, step).wait(attempt)));
     }
 
     private Command command(Leg leg, String step) {

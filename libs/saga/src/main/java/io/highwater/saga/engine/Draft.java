@@ -148,7 +148,7 @@ final class Draft<D> {
     }
 
     private int attempts(Awaiting awaited) {
-        return definition.patience(awaited.leg(), awaited.step()).attempts();
+        return definition.retryPolicy(awaited.leg(), awaited.step()).attempts();
     }
 
     StepStatus status(String step) {

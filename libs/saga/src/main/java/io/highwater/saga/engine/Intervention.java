@@ -136,7 +136,7 @@ final class Intervention<D> {
 
     /// A wait that goes on without a message has had its time: what follows it has called the operator.
     private void beginAgain(Awaiting awaited) {
-        if (definition.waitOf(awaited.step()).filter(Wait::goesOn).isPresent()) {
+        if (definition.waitOf(awaited.step()).filter(Wait::continuesOnTimeout).isPresent()) {
             draft.await(new Awaiting(awaited.leg(), awaited.step(), 1, draft.now()));
         } else {
             new Dispatch<>(draft).begin(awaited.leg(), awaited.step());

@@ -25,9 +25,9 @@ final class Replay<D> {
     /// Sends only the commands that still lack a reply. The timeline gets `note`, and the end if it is reached.
     Moved run(TimelineEntry note) {
         new Turn<>(draft).begin();
-        var goesOn = true;
-        while (goesOn && !draft.awaited().isEmpty()) {
-            goesOn = advance();
+        var continuesOnTimeout = true;
+        while (continuesOnTimeout && !draft.awaited().isEmpty()) {
+            continuesOnTimeout = advance();
         }
         var moved = draft.moved();
         var open = moved.state().awaitedCommands(draft.saga().id());

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// ```java
 /// SagaDefinition.of("trip", 1, Trip.class)
-///         .sideBySide(
+///         .parallel(
 ///                 compensatable("book-flight", bookFlight, cancelFlight),
 ///                 compensatable("book-hotel", bookHotel, cancelHotel))
 ///         .step(pivot("charge-card", chargeCard))
@@ -277,8 +277,8 @@ public final class SagaDefinition<D> {
                 .anyMatch(it -> it.kind().decides());
     }
 
-    Patience patience(Leg leg, String step) {
-        return leg == Leg.ACTION ? timing.ofAction(step, isDecidedIn(stageOf(step))) : timing.mustSucceed();
+    RetryPolicy retryPolicy(Leg leg, String step) {
+        return leg == Leg.ACTION ? timing.ofAction(step, isDecidedIn(stageOf(step))) : timing.mustSucceedPolicy();
     }
 
     /// Of its commands.
@@ -338,13 +338,21 @@ public final class SagaDefinition<D> {
         /// The next steps, which begin together: all compensatable, all retriable, or all waits. When one of them
         /// fails, the others are compensated at once, whether they have replied or not.
         @SafeVarargs
-        public final Builder<D> sideBySide(Step<D>... steps) {
+        public final Builder<D> parallel(Step<D>... steps) {
             var together = new ArrayList<Step<D>>();
             for (var step : steps) {
                 together.add(step);
             }
             stages.add(new Stage<>(together));
             return this;
+        }
+
+        /// @deprecated use [#parallel]
+        @Deprecated
+        @SafeVarargs
+        @SuppressWarnings("InlineMeSuggester")
+        public final Builder<D> sideBySide(Step<D>... steps) {
+            return parallel(steps);
         }
 
         /// Sent last when everything is compensated, to tell whoever started the saga. Optional.

@@ -26,7 +26,7 @@ public final class Wait<D> implements Step<D> {
     private final String name;
     private final Limit<D> limit;
     private final Replies<D> messages;
-    private final boolean goesOn;
+    private final boolean continuesOnTimeout;
     private final boolean skippable;
 
     /// @param text for people
@@ -52,32 +52,39 @@ public final class Wait<D> implements Step<D> {
         this(name, limit, Replies.of(message), message == null, false);
     }
 
-    private Wait(String name, Limit<D> limit, Replies<D> messages, boolean goesOn, boolean skippable) {
+    private Wait(String name, Limit<D> limit, Replies<D> messages, boolean continuesOnTimeout, boolean skippable) {
         this.name = name;
         this.limit = limit;
         this.messages = messages;
-        this.goesOn = goesOn;
+        this.continuesOnTimeout = continuesOnTimeout;
         this.skippable = skippable;
     }
 
     /// The same, with one more message that makes the saga compensate. Only before the pivot.
     public <M> Wait<D> orRefusal(Class<M> refusal, Function<M, Failure> reason) {
-        return new Wait<>(name, limit, messages.withRefusal(refusal, reason), goesOn, skippable);
+        return new Wait<>(name, limit, messages.withRefusal(refusal, reason), continuesOnTimeout, skippable);
     }
 
     /// The same, but this message changes the saga's data, as [Exchange#onReply] does.
     public <M> Wait<D> onMessage(Class<M> message, BiFunction<D, M, D> update) {
-        return new Wait<>(name, limit, messages.withUpdate(message, update), goesOn, skippable);
+        return new Wait<>(name, limit, messages.withUpdate(message, update), continuesOnTimeout, skippable);
     }
 
     /// The same, but the saga goes on when the message has not come in time.
-    public Wait<D> orGoOn() {
+    public Wait<D> continueOnTimeout() {
         return new Wait<>(name, limit, messages, true, skippable);
+    }
+
+    /// @deprecated use [#continueOnTimeout()]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Wait<D> orGoOn() {
+        return continueOnTimeout();
     }
 
     /// The same, but an operator may let the saga go on at once.
     public Wait<D> skippable() {
-        return new Wait<>(name, limit, messages, goesOn, true);
+        return new Wait<>(name, limit, messages, continuesOnTimeout, true);
     }
 
     @Override
@@ -110,8 +117,8 @@ public final class Wait<D> implements Step<D> {
         return messages;
     }
 
-    boolean goesOn() {
-        return goesOn;
+    boolean continuesOnTimeout() {
+        return continuesOnTimeout;
     }
 
     boolean isSkippable() {

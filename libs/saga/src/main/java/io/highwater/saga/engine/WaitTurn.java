@@ -57,7 +57,7 @@ final class WaitTurn<D> {
         var what = wait.message()
                 .map(type -> "no %s in time".formatted(type.getSimpleName()))
                 .orElse("its time has come");
-        if (wait.goesOn()) {
+        if (wait.continuesOnTimeout()) {
             draft.note(What.WAIT_ENDED, wait.name(), what);
             course.goPast(awaited, wait.message().isPresent() ? StepStatus.ABANDONED : StepStatus.SUCCEEDED);
         } else if (draft.canCompensate()) {

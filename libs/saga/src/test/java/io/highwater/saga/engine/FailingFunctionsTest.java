@@ -76,7 +76,7 @@ class FailingFunctionsTest {
     void theReplyBesideAStepThatIsOmittedLateCountsOnce() {
         var saga = new SagaDriver(TripSaga.version(1, TripSaga.TIMING)
                 .step(PAUSE)
-                .sideBySide(TripSaga.seat().onlyIf(_ -> unlessBroken(false)), TripSaga.remembered(TripSaga.room()))
+                .parallel(TripSaga.seat().onlyIf(_ -> unlessBroken(false)), TripSaga.remembered(TripSaga.room()))
                 .step(TripSaga.pay())
                 .build());
         saga.silentFor(1).replied(new RoomBooked());

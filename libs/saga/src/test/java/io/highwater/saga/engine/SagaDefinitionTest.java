@@ -72,9 +72,8 @@ class SagaDefinitionTest {
     void stepsSideBySideAreOfOneKindAndNoPivots() {
         var builder = TripSaga.version(1, TripSaga.TIMING);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> builder.sideBySide(TripSaga.seat(), TripSaga.ticket()));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> builder.sideBySide(TripSaga.pay(), Step.pivot("b", PLAIN)));
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.parallel(TripSaga.seat(), TripSaga.ticket()));
+        assertThatIllegalArgumentException().isThrownBy(() -> builder.parallel(TripSaga.pay(), Step.pivot("b", PLAIN)));
     }
 
     @Test
@@ -86,7 +85,7 @@ class SagaDefinitionTest {
     @Test
     void theDiagramBoxesStepsThatRunSideBySideAndKeepsNamesAsText() {
         var definition = SagaDefinition.of("trip", 1, Trip.class)
-                .sideBySide(TripSaga.seat(), TripSaga.room())
+                .parallel(TripSaga.seat(), TripSaga.room())
                 .step(Step.pivot("pay \"<now>\"", REFUSABLE))
                 .repliesOn("trip_replies")
                 .build();
@@ -143,19 +142,19 @@ class SagaDefinitionTest {
 
     @Test
     void patienceNeedsPositiveGrowingWaits() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new Patience(Duration.ZERO, Duration.ofSeconds(1), 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> new RetryPolicy(Duration.ZERO, Duration.ofSeconds(1), 1));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Patience(Duration.ofSeconds(2), Duration.ofSeconds(1), 1));
+                .isThrownBy(() -> new RetryPolicy(Duration.ofSeconds(2), Duration.ofSeconds(1), 1));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Patience(Duration.ofSeconds(1), Duration.ofSeconds(1), 0));
+                .isThrownBy(() -> new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0));
     }
 
     @Test
     void patienceAddsUpItsWaits() {
-        var patience = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(60), 5);
+        var retryPolicy = new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(60), 5);
 
-        assertThat(patience.total()).isEqualTo(Duration.ofSeconds(10 + 20 + 40 + 60 + 60));
-        assertThat(patience.wait(1_000)).isEqualTo(Duration.ofSeconds(60));
+        assertThat(retryPolicy.total()).isEqualTo(Duration.ofSeconds(10 + 20 + 40 + 60 + 60));
+        assertThat(retryPolicy.wait(1_000)).isEqualTo(Duration.ofSeconds(60));
     }
 
     private static SagaDefinition<Trip> saga(Exchange<Trip> rejection, List<Step<Trip>> steps) {

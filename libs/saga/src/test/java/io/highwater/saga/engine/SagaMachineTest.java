@@ -131,8 +131,8 @@ class SagaMachineTest {
 
     @Test
     void theSagasDeadlineCompensatesWhilePatienceIsLeft() {
-        var hurried = new SagaDriver(
-                new Timing(Duration.ofSeconds(15), TripSaga.TIMING.undecided(), TripSaga.TIMING.mustSucceed()));
+        var hurried = new SagaDriver(new Timing(
+                Duration.ofSeconds(15), TripSaga.TIMING.undecidedPolicy(), TripSaga.TIMING.mustSucceedPolicy()));
 
         hurried.silentFor(2);
 
@@ -283,9 +283,9 @@ class SagaMachineTest {
 
     @Test
     void aStepMayHavePatienceOfItsOwn() {
-        var steps = Map.of("seat", new Patience(Duration.ofSeconds(1), Duration.ofSeconds(1), 1));
-        var timing =
-                new Timing(Duration.ofMinutes(5), TripSaga.TIMING.undecided(), TripSaga.TIMING.mustSucceed(), steps);
+        var steps = Map.of("seat", new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 1));
+        var timing = new Timing(
+                Duration.ofMinutes(5), TripSaga.TIMING.undecidedPolicy(), TripSaga.TIMING.mustSucceedPolicy(), steps);
 
         var impatient = new SagaDriver(timing).silentFor(1);
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SagaSimulationTest {
     private static final Timing SHORT = new Timing(
             Duration.ofSeconds(60),
-            new Patience(Duration.ofSeconds(10), Duration.ofSeconds(10), 2),
-            new Patience(Duration.ofSeconds(10), Duration.ofSeconds(10), 2));
+            new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(10), 2),
+            new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(10), 2));
 
     private static final int MANY_FAULTS = 40;
 
@@ -30,7 +30,7 @@ class SagaSimulationTest {
     private final Map<SagaStatus, Integer> ends = new EnumMap<>(SagaStatus.class);
 
     SagaSimulationTest(int version) {
-        definition = List.of(TripSaga.definition(SHORT), TripSaga.sideBySide(SHORT), TripSaga.business(SHORT))
+        definition = List.of(TripSaga.definition(SHORT), TripSaga.parallel(SHORT), TripSaga.business(SHORT))
                 .get(version - 1);
         faults = Integer.getInteger("sim.faults", 3) - (version > 1 ? 1 : 0);
     }

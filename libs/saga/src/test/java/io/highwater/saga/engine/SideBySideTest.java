@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// A room and a car are booked side by side, after the seat; the ticket and the map are sent side by side.
 class SideBySideTest {
-    private final SagaDriver trip = new SagaDriver(TripSaga.sideBySide(TripSaga.TIMING)).replied(new SeatBooked());
+    private final SagaDriver trip = new SagaDriver(TripSaga.parallel(TripSaga.TIMING)).replied(new SeatBooked());
 
     @Test
     void theCommandsGoOutTogetherAndTheNextStepWaitsForAllReplies() {

@@ -14,8 +14,8 @@ import java.util.function.Function;
 public final class TripSaga {
     public static final Timing TIMING = new Timing(
             Duration.ofMinutes(5),
-            new Patience(Duration.ofSeconds(10), Duration.ofSeconds(20), 3),
-            new Patience(Duration.ofSeconds(10), Duration.ofSeconds(60), 5));
+            new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(20), 3),
+            new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(60), 5));
 
     private TripSaga() {}
 
@@ -113,12 +113,12 @@ public final class TripSaga {
     }
 
     /// The next version: a car beside the room, and a map beside the ticket.
-    public static SagaDefinition<Trip> sideBySide(Timing timing) {
+    public static SagaDefinition<Trip> parallel(Timing timing) {
         return version(2, timing)
                 .step(seat())
-                .sideBySide(room(), car())
+                .parallel(room(), car())
                 .step(pay())
-                .sideBySide(ticket(), retriable("map", tell("maps", SendMap::new, MapSent.class)))
+                .parallel(ticket(), retriable("map", tell("maps", SendMap::new, MapSent.class)))
                 .build();
     }
 
@@ -128,7 +128,7 @@ public final class TripSaga {
                 .step(Step.<Trip>local("budget", it -> it.data().plus("budget"))
                         .orRefusal(OverBudget.class, _ -> new Failure("OVER_BUDGET", ""))
                         .compensatedBy(_ -> {}))
-                .sideBySide(
+                .parallel(
                         remembered(room()),
                         remembered(car()),
                         seat().onlyIf(trip -> trip.traveller().startsWith("bob")))

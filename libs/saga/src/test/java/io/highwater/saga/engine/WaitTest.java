@@ -61,8 +61,9 @@ class WaitTest {
     @Test
     void afterThePivotItCallsAnOperatorUnlessItMayGoOn() {
         var strict = after(TripSaga.pay(), SIGNATURE).replied(new Paid()).silentFor(1);
-        var lenient =
-                after(TripSaga.pay(), SIGNATURE.orGoOn()).replied(new Paid()).silentFor(1);
+        var lenient = after(TripSaga.pay(), SIGNATURE.continueOnTimeout())
+                .replied(new Paid())
+                .silentFor(1);
 
         assertThat(strict.state.status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
         assertThat(strict.operated(Action.RETRY).state.wakeUp()).contains(strict.now.plus(Duration.ofDays(3)));
@@ -83,7 +84,7 @@ class WaitTest {
     @Test
     void waitsSideBySideNeedAllTheirEnds() {
         var saga = new SagaDriver(TripSaga.version(1, TIMING)
-                .sideBySide(SIGNATURE, Step.waitFor("cool-off", Duration.ofDays(1)))
+                .parallel(SIGNATURE, Step.waitFor("cool-off", Duration.ofDays(1)))
                 .step(TripSaga.pay())
                 .build());
 
@@ -94,7 +95,7 @@ class WaitTest {
     @Test
     void aDeadlineDoesNotCountBeforeTheMessagesUpToItWereRead() {
         var saga = new SagaDriver(TripSaga.version(1, TIMING)
-                .sideBySide(SIGNATURE, Step.waitFor("cool-off", Duration.ofDays(1)))
+                .parallel(SIGNATURE, Step.waitFor("cool-off", Duration.ofDays(1)))
                 .build());
 
         var moved = saga.machine.passDeadlines(

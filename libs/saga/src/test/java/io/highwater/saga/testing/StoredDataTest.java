@@ -35,7 +35,7 @@ class StoredDataTest {
                     return bill;
                 });
         var definition = saga(Bill.class)
-                .sideBySide(
+                .parallel(
                         Step.retriable("one", book),
                         Step.retriable("other", book).onlyIf(it -> it.cents().add(-1L)))
                 .build();
