@@ -22,8 +22,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safety: any thread.
 public final class DueSagas {
-    /// Offsets are committed every second, and instances scan in turns. So much is not worth telling.
-    static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(DueSagas.class);
 
@@ -122,7 +120,7 @@ public final class DueSagas {
     private void report(Map<Version, Instant> due, String obstacle, Instant now) {
         var awaited = new TreeSet<>(redelivery.waitingFor());
         due.forEach((version, since) -> {
-            if (since.plus(USUAL_DELAY).isBefore(now)) {
+            if (since.plus(Mailbox.USUAL_DELAY).isBefore(now)) {
                 awaited.add(versions.contains(version) ? obstacle : "an instance that wakes the sagas of " + version);
             }
         });

@@ -65,7 +65,7 @@ final class LocalAttempt implements TransactionSynchronization {
     }
 
     synchronized boolean isSlow() {
-        return !returned && elapsed().compareTo(DueSagas.USUAL_DELAY) >= 0;
+        return !returned && elapsed().compareTo(Mailbox.USUAL_DELAY) >= 0;
     }
 
     /// Whether it has ignored the interrupt for as long again as its limit.

@@ -14,6 +14,7 @@ import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safety: any thread.
 final class Mailbox {
+    /// Offsets are committed every second, and instances scan in turns. So much is not worth telling.
+    static final Duration USUAL_DELAY = Duration.ofSeconds(5);
+
     /// The number of an input that was never parked: it comes after all that were.
     static final long LATEST = Long.MAX_VALUE;
 
@@ -84,7 +88,7 @@ final class Mailbox {
     /// The same after waiting for short code, for a call that returns the result of its input.
     Optional<StoredSaga> inHangingCode(Address address) {
         return inLocalCode(address).flatMap(saga -> {
-            store.awaitLock(saga.id(), DueSagas.USUAL_DELAY);
+            store.awaitLock(saga.id(), USUAL_DELAY);
             return inLocalCode(address);
         });
     }

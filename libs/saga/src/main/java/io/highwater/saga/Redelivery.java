@@ -68,8 +68,8 @@ final class Redelivery {
             LOG.info("dropped {} parked inputs that no saga has claimed", dropped);
         }
         transactions.executeWithoutResult(
-                transaction -> parked.deferEarly(now.minus(DueSagas.USUAL_DELAY), now, keepEarly));
-        waitingFor = parked.held(now.minus(DueSagas.USUAL_DELAY)).stream()
+                transaction -> parked.deferEarly(now.minus(Mailbox.USUAL_DELAY), now, keepEarly));
+        waitingFor = parked.held(now.minus(Mailbox.USUAL_DELAY)).stream()
                 .map(Redelivery::describe)
                 .toList();
         return deliverable.size() < MAX_PER_RUN;

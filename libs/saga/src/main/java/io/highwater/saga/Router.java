@@ -164,7 +164,7 @@ final class Router {
     /// Returns what has become of it, for the log. Without the table, a reply to a young saga is delivered again.
     private String park(ParkedInput input) {
         var sagaId = input.address().sagaId();
-        if ((sagaId != null || Sagas.isBusinessKey(input.address().businessKey())) && mailbox.park(input)) {
+        if ((sagaId != null || BusinessKeys.isValid(input.address().businessKey())) && mailbox.park(input)) {
             return "kept in case the saga starts";
         }
         if (sagaId != null && isYoung(sagaId)) {

@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -28,8 +27,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// Thread-safety: any thread, and any number of instances on one database.
 public final class Sagas {
-    /// The key is the correlation id of the commands, and the outbox has room for so many characters.
-    private static final int MAX_KEY_CHARS = 64;
 
     private final Definitions definitions;
     private final Mailbox mailbox;
@@ -62,9 +59,9 @@ public final class Sagas {
     /// @throws IllegalArgumentException when the type is not defined, the key or the data does not fit
     ///     it, or a part of the data would be lost
     public UUID start(String type, String businessKey, Object data) {
-        if (!isBusinessKey(businessKey)) {
-            throw new IllegalArgumentException(
-                    "the business key of a saga must have 1 to %s characters, and no NUL".formatted(MAX_KEY_CHARS));
+        if (!BusinessKeys.isValid(businessKey)) {
+            throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
+                    .formatted(BusinessKeys.MAX_CHARS));
         }
         var definition = definitions.newest(type);
         if (!definition.dataType().isInstance(data)) {
@@ -106,7 +103,8 @@ public final class Sagas {
             throw new IllegalArgumentException("no saga of the type %s waits for a %s"
                     .formatted(type, message.getClass().getName()));
         }
-        return isBusinessKey(businessKey) && inTransaction(() -> deliver(Address.of(type, businessKey), message));
+        return BusinessKeys.isValid(businessKey)
+                && inTransaction(() -> deliver(Address.of(type, businessKey), message));
     }
 
     /// A signal from an operator, whom the timeline names. It is refused if no wait of the saga takes it any more, or
@@ -138,10 +136,6 @@ public final class Sagas {
     /// The definition with the type and the version of this saga; empty when it was removed.
     public Optional<SagaDefinition<?>> definitionOf(StoredSaga saga) {
         return definitions.of(saga);
-    }
-
-    static boolean isBusinessKey(@Nullable String text) {
-        return text != null && !text.isEmpty() && text.length() <= MAX_KEY_CHARS && text.indexOf('\0') < 0;
     }
 
     /// The outbox would refuse too, but only when the saga is already written.
