@@ -3,7 +3,7 @@ package io.highwater.broker.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.broker.core.controller.Controller;
+import io.highwater.broker.core.controller.Features;
 import io.highwater.broker.core.controller.MetadataRecord;
 import io.highwater.broker.core.controller.MetadataRecordCodec;
 import io.highwater.broker.log.AppendOrigin;
@@ -48,7 +48,7 @@ class OldVersionIT {
                     .features(List.of(new BrokerRegistrationRequest.Feature()
                             .name(FEATURE)
                             .minSupportedVersion((short) 1)
-                            .maxSupportedVersion((short) (Controller.METADATA_VERSION - 1))));
+                            .maxSupportedVersion((short) (Features.METADATA_VERSION - 1))));
             short version = BrokerRegistrationRequest.HIGHEST_VERSION;
 
             client.send(ApiKey.BROKER_REGISTRATION, version, 1, older);
@@ -65,7 +65,7 @@ class OldVersionIT {
         var config = BrokerConfig.of(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0", "log.dirs", directory.toString(), "highwater.http.port", "-1"));
         Broker.start(config).close();
-        short newer = Controller.METADATA_VERSION + 1;
+        short newer = Features.METADATA_VERSION + 1;
         agreeOn(newer);
 
         assertThatThrownBy(() -> Broker.start(config))

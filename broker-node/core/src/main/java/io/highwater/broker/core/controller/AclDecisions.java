@@ -39,7 +39,7 @@ public record AclDecisions(Predicate<String> isRange, RandomGenerator random) {
     private static final Refusal TOO_MANY = new Refusal(
             ErrorCode.POLICY_VIOLATION,
             "A request changes at most %s ACLs, and a cluster has at most %s."
-                    .formatted(Controller.MAX_RECORDS, MAX_ACLS));
+                    .formatted(MetadataRecord.MAX_PER_BATCH, MAX_ACLS));
 
     /// CreateAcls. Creating an ACL that exists succeeds and changes nothing.
     public ControllerResult<CreateAclsResponse> create(MetadataImage image, CreateAclsRequest request) {
@@ -49,7 +49,7 @@ public record AclDecisions(Predicate<String> isRange, RandomGenerator random) {
         for (var creation : request.creations()) {
             AccessControlEntryRecord record = record(creation);
             Acl acl = Acl.of(record);
-            boolean isFull = records.size() >= Controller.MAX_RECORDS || existing.size() >= MAX_ACLS;
+            boolean isFull = records.size() >= MetadataRecord.MAX_PER_BATCH || existing.size() >= MAX_ACLS;
             Optional<Refusal> refusal = isFull ? Optional.of(TOO_MANY) : check(image, acl);
             if (refusal.isEmpty() && existing.add(acl)) {
                 records.add(MetadataRecord.of(record.id(Uuid.random(random))));
@@ -140,7 +140,7 @@ public record AclDecisions(Predicate<String> isRange, RandomGenerator random) {
         var matches = acls.byId().entrySet().stream()
                 .filter(entry -> filter.matches(entry.getValue()))
                 .toList();
-        if (removed.size() + matches.size() > Controller.MAX_RECORDS) {
+        if (removed.size() + matches.size() > MetadataRecord.MAX_PER_BATCH) {
             return result.errorCode(TOO_MANY.error().code()).errorMessage(TOO_MANY.message());
         }
         for (var match : matches) {

@@ -177,11 +177,11 @@ final class ConfigDecisions {
     /// What is wrong with the request as a whole. A resource that is named twice is refused twice: it is unclear which
     /// one was meant.
     private static Optional<Change> refuse(Map<ConfigResource, Long> mentions, ConfigResource resource, int entries) {
-        if (entries > Controller.MAX_RECORDS) {
+        if (entries > MetadataRecord.MAX_PER_BATCH) {
             return Optional.of(Change.refused(
                     ErrorCode.POLICY_VIOLATION,
                     "The request changes %s settings; at most %s are allowed at a time. Nothing was changed."
-                            .formatted(entries, Controller.MAX_RECORDS)));
+                            .formatted(entries, MetadataRecord.MAX_PER_BATCH)));
         }
         return mentions.getOrDefault(resource, 0L) > 1
                 ? Optional.of(Change.refused(

@@ -57,15 +57,9 @@ import java.util.stream.Stream;
 ///
 /// Thread-safety: none; owned by the controller's shard.
 public final class Controller {
-    /// Level of `metadata.version` that a new cluster begins with: Apache Kafka 4.4-IV2.
-    public static final short METADATA_VERSION = 33;
 
     /// How many producer ids a broker gets at a time.
     public static final int PRODUCER_ID_BLOCK = 1_000;
-
-    /// Most partitions that one request may create, and most settings that it may change: one decision is one batch in
-    /// the metadata log. Apache Kafka has the same limit.
-    static final int MAX_RECORDS = 10_000;
 
     /// Most leaderships that go back to preferred replicas at a time.
     private static final int MAX_BALANCED = 1_000;
@@ -381,8 +375,4 @@ public final class Controller {
 
     // ---- snapshots
 
-    /// The shortest list of records that folds to the image.
-    public static List<MetadataRecord> snapshot(MetadataImage image) {
-        return Snapshot.of(image);
-    }
 }

@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The feature levels that the cluster agrees on. A request is carried out as a whole or not at all.
@@ -29,29 +27,6 @@ final class FeatureDecisions {
             "The update failed for all features since the following feature had an error: ";
     /// The levels of `metadata.version` that have added something: what it says would be lost in a lower one.
     private static final Set<Integer> WITH_NEW_METADATA = Set.of(17, 23, 30, 32, 33);
-
-    /// What all brokers can run. A feature that one of them does not know cannot be used.
-    static NavigableMap<String, SupportedLevels> supported(MetadataImage image) {
-        var common = new TreeMap<String, SupportedLevels>();
-        var first = true;
-        for (var broker : image.brokers().values()) {
-            if (first) {
-                common.putAll(broker.features());
-                first = false;
-            } else {
-                common.keySet().retainAll(broker.features().keySet());
-                common.replaceAll((name, levels) -> intersection(levels, broker, name));
-            }
-        }
-        common.remove(Features.LOG_REPORTS);
-        return common;
-    }
-
-    private static SupportedLevels intersection(SupportedLevels levels, BrokerImage broker, String name) {
-        var other = broker.features().getOrDefault(name, levels);
-        return new SupportedLevels(
-                (short) Math.max(levels.min(), other.min()), (short) Math.min(levels.max(), other.max()));
-    }
 
     ControllerResult<UpdateFeaturesResponse> update(MetadataImage image, UpdateFeaturesRequest request, short version) {
         var response = new UpdateFeaturesResponse();

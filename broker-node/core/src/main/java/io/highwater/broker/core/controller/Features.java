@@ -18,6 +18,9 @@ public final class Features {
     /// What the records of the metadata log look like.
     public static final String METADATA = "metadata.version";
 
+    /// Level of `metadata.version` that a new cluster begins with: Apache Kafka 4.4-IV2.
+    public static final short METADATA_VERSION = 33;
+
     /// Whether replicas that are not in sync stay eligible to lead (KIP-966).
     public static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
 
@@ -47,7 +50,7 @@ public final class Features {
 
     private static final NavigableMap<String, SupportedLevels> SUPPORTED = new TreeMap<>(Map.of(
             METADATA,
-            new SupportedLevels(LOWEST, Controller.METADATA_VERSION),
+            new SupportedLevels(LOWEST, METADATA_VERSION),
             ELIGIBLE_LEADER_REPLICAS,
             new SupportedLevels((short) 0, (short) 1),
             GROUPS,
@@ -81,7 +84,7 @@ public final class Features {
 
     /// The level of the metadata that a cluster has agreed on.
     public static short metadataVersion(MetadataImage image) {
-        return image.features().getOrDefault(METADATA, Controller.METADATA_VERSION);
+        return image.features().getOrDefault(METADATA, METADATA_VERSION);
     }
 
     /// Whether every broker understands cordoned log directories. Version 0.1 does not, whatever the level says.
@@ -106,7 +109,7 @@ public final class Features {
     }
 
     private static boolean allKnow(MetadataImage image, String feature) {
-        return FeatureDecisions.supported(image).containsKey(feature);
+        return supportedByAll(image).containsKey(feature);
     }
 
     /// What a new cluster agrees on.
@@ -153,15 +156,38 @@ public final class Features {
     /// @param agreed the levels that the cluster has agreed on
     public static Optional<String> obstacle(Map<String, Short> agreed) {
         short level = agreed.getOrDefault(METADATA, LOWEST);
-        if (level > Controller.METADATA_VERSION) {
+        if (level > METADATA_VERSION) {
             return Optional.of(
                     "the cluster uses metadata.version %s, and this version of the program knows %s at most; start a newer one, or lower the level with 'kafka-features.sh downgrade --metadata' while the program that wrote the folder runs; the folder stays as it is"
-                            .formatted(level, Controller.METADATA_VERSION));
+                            .formatted(level, METADATA_VERSION));
         }
         return level < LOWEST
                 ? Optional.of(
                         "the cluster uses metadata.version %s, and this program needs %s (Apache Kafka 3.7) at least; raise the level with 'kafka-features.sh upgrade --release-version 4.0' while the program that wrote the folder runs; the folder stays as it is"
                                 .formatted(level, LOWEST))
                 : Optional.empty();
+    }
+
+    /// What all brokers can run. A feature that one of them does not know cannot be used.
+    static NavigableMap<String, SupportedLevels> supportedByAll(MetadataImage image) {
+        var common = new TreeMap<String, SupportedLevels>();
+        var first = true;
+        for (var broker : image.brokers().values()) {
+            if (first) {
+                common.putAll(broker.features());
+                first = false;
+            } else {
+                common.keySet().retainAll(broker.features().keySet());
+                common.replaceAll((name, levels) -> intersection(levels, broker, name));
+            }
+        }
+        common.remove(LOG_REPORTS);
+        return common;
+    }
+
+    private static SupportedLevels intersection(SupportedLevels levels, BrokerImage broker, String name) {
+        var other = broker.features().getOrDefault(name, levels);
+        return new SupportedLevels(
+                (short) Math.max(levels.min(), other.min()), (short) Math.min(levels.max(), other.max()));
     }
 }

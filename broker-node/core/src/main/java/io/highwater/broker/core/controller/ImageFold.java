@@ -96,7 +96,8 @@ final class ImageFold {
         return deleted.isEmpty()
                 ? deletedBefore
                 : Stream.concat(
-                                deletedBefore.stream().skip(Math.max(0, deletedBefore.size() - Controller.MAX_RECORDS)),
+                                deletedBefore.stream()
+                                        .skip(Math.max(0, deletedBefore.size() - MetadataRecord.MAX_PER_BATCH)),
                                 deleted.stream())
                         .toList();
     }
@@ -146,7 +147,7 @@ final class ImageFold {
             topics.remove(name);
             touched.remove(name);
             var config = configs.remove(ConfigResource.topic(name));
-            if (config != null && TieringRules.usesStore(config)) {
+            if (config != null && TopicImage.usesStore(config)) {
                 deleted.add(new TopicImage(name, removed.topicId(), List.of()));
             }
         }

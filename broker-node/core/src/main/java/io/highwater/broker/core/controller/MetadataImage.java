@@ -103,7 +103,7 @@ public final class MetadataImage {
     /// The topics that are tiered, or were until that was switched off.
     public List<TopicImage> tieredTopics() {
         return topics().stream()
-                .filter(topic -> TieringRules.usesStore(config(ConfigResource.topic(topic.name()))))
+                .filter(topic -> TopicImage.usesStore(config(ConfigResource.topic(topic.name()))))
                 .toList();
     }
 
@@ -148,7 +148,7 @@ public final class MetadataImage {
 
     /// The levels that all brokers can run.
     public NavigableMap<String, BrokerImage.SupportedLevels> supportedFeatures() {
-        return FeatureDecisions.supported(this);
+        return Features.supportedByAll(this);
     }
 
     /// Quotas of clients and addresses.

@@ -11,6 +11,10 @@ import io.highwater.broker.protocol.wire.ApiMessage;
 /// @param message what was decided
 /// @param version version in which it is written
 public record MetadataRecord(ApiMessage message, short version) {
+    /// Most partitions that one request may create, and most settings that it may change: one decision is one batch in
+    /// the metadata log. Apache Kafka has the same limit.
+    static final int MAX_PER_BATCH = 10_000;
+
     /// A kind of record that has one version only.
     public static MetadataRecord of(ApiMessage message) {
         return new MetadataRecord(message, (short) 0);

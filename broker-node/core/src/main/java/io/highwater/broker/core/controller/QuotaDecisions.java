@@ -133,7 +133,7 @@ final class QuotaDecisions {
             if (op.remove() ? before != null : before == null || before != op.value()) {
                 var record = new ClientQuotaRecord()
                         .entity(entity.parts().stream()
-                                .map(QuotaDecisions::data)
+                                .map(QuotaEntity.Part::toRecordData)
                                 .toList())
                         .key(op.key())
                         .remove(op.remove())
@@ -142,12 +142,6 @@ final class QuotaDecisions {
             }
         }
         return records;
-    }
-
-    static ClientQuotaRecord.EntityData data(QuotaEntity.Part part) {
-        return new ClientQuotaRecord.EntityData()
-                .entityType(part.type())
-                .entityName(part.name() instanceof Exact(var name) ? name : null);
     }
 
     private static AlterClientQuotasResponse.EntryData answer(

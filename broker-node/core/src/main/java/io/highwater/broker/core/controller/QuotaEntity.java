@@ -1,5 +1,6 @@
 package io.highwater.broker.core.controller;
 
+import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +28,13 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
     }
 
     /// A part of the entity under the name of its type.
-    record Part(String type, Name name) {}
+    record Part(String type, Name name) {
+        ClientQuotaRecord.EntityData toRecordData() {
+            return new ClientQuotaRecord.EntityData()
+                    .entityType(type)
+                    .entityName(name instanceof Name.Exact(var exact) ? exact : null);
+        }
+    }
 
     /// A user and a client id.
     static QuotaEntity client(Name user, Name clientId) {

@@ -72,9 +72,10 @@ public record ScramDecisions(Function<ScramCredentialUpsertion, UserScramCredent
     }
 
     private static Optional<Refusal> check(ScramUser user, int earlierChanges) {
-        if (earlierChanges >= Controller.MAX_RECORDS) {
+        if (earlierChanges >= MetadataRecord.MAX_PER_BATCH) {
             return refuse(
-                    ErrorCode.POLICY_VIOLATION, "A request changes at most %s users".formatted(Controller.MAX_RECORDS));
+                    ErrorCode.POLICY_VIOLATION,
+                    "A request changes at most %s users".formatted(MetadataRecord.MAX_PER_BATCH));
         }
         if (user.name().isEmpty()) {
             return refuse(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The shortest list of records that folds to an image.
-final class Snapshot {
+public final class Snapshot {
     private final List<MetadataRecord> records = new ArrayList<>();
 
     private final short metadataVersion;
@@ -20,7 +20,7 @@ final class Snapshot {
         this.metadataVersion = metadataVersion;
     }
 
-    static List<MetadataRecord> of(MetadataImage image) {
+    public static List<MetadataRecord> of(MetadataImage image) {
         var snapshot = new Snapshot(Features.metadataVersion(image));
         image.features()
                 .forEach((name, level) ->
@@ -41,7 +41,7 @@ final class Snapshot {
                         0,
                         new ClientQuotaRecord()
                                 .entity(entity.parts().stream()
-                                        .map(QuotaDecisions::data)
+                                        .map(QuotaEntity.Part::toRecordData)
                                         .toList())
                                 .key(key)
                                 .value(value))));

@@ -13,11 +13,6 @@ final class TieringRules {
 
     private TieringRules() {}
 
-    /// Whether a topic with these settings of its own is tiered, or was until that was switched off.
-    static boolean usesStore(Map<String, String> topic) {
-        return Settings.REMOTE_STORAGE.in(topic) || Settings.REMOTE_DELETE_ON_DISABLE.in(topic);
-    }
-
     /// @param values the changes, each of them valid by itself; null means back to the default
     /// @param node   what the controller's configuration sets
     static Optional<Refusal> check(

@@ -44,7 +44,7 @@ public record TokenDecisions(long maxLifetimeMs, long expiryMs, RandomGenerator 
         var records = new ArrayList<MetadataRecord>();
         tokens.stream()
                 .filter(token -> token.expirationTimestamp() < nowMs)
-                .limit(Controller.MAX_RECORDS - 1)
+                .limit(MetadataRecord.MAX_PER_BATCH - 1)
                 .forEach(token -> records.add(removal(token)));
         if (!hasRoom(image, parties, nowMs)
                 || parties.renewers().size() > MAX_RENEWERS

@@ -134,11 +134,11 @@ final class TopicDecisions {
 
     /// Too much for one request, all of which is refused then: one decision is one batch in the metadata log.
     private static Optional<Refusal> excess(long partitions) {
-        return partitions > Controller.MAX_RECORDS
+        return partitions > MetadataRecord.MAX_PER_BATCH
                 ? refuse(
                         ErrorCode.POLICY_VIOLATION,
                         "Excessively large number of partitions per request. It asks for %s; at most %s are allowed at a time. Nothing was created."
-                                .formatted(partitions, Controller.MAX_RECORDS))
+                                .formatted(partitions, MetadataRecord.MAX_PER_BATCH))
                 : Optional.empty();
     }
 

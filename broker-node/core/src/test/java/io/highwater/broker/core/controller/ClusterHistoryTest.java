@@ -67,8 +67,7 @@ class ClusterHistoryTest {
         assertThat(cluster.topic("one").partitions())
                 .allSatisfy(partition -> assertThat(partition.isMoving()).isFalse());
         cluster.image.topics().forEach(topic -> assertThat(topic.partitions()).allMatch(PartitionImage::hasLeader));
-        assertThat(MetadataImage.EMPTY.apply(Controller.snapshot(cluster.image)))
-                .isEqualTo(cluster.image);
+        assertThat(MetadataImage.EMPTY.apply(Snapshot.of(cluster.image))).isEqualTo(cluster.image);
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

@@ -38,8 +38,7 @@ class CordonedDirectoriesTest {
     void aSnapshotKnowsWhatIsCordoned() {
         cordon(2, logDirs(2));
 
-        assertThat(MetadataImage.EMPTY.apply(Controller.snapshot(cluster.image)))
-                .isEqualTo(cluster.image);
+        assertThat(MetadataImage.EMPTY.apply(Snapshot.of(cluster.image))).isEqualTo(cluster.image);
     }
 
     /// Apache Kafka 3.9 and 4.2 read the newest version of a record that their level has.

@@ -15,7 +15,7 @@ class FeatureDecisionsTest {
     private static final byte SAFE_DOWNGRADE = 2;
     private static final byte UNSAFE_DOWNGRADE = 3;
     private static final short LATEST = 2;
-    private static final int LEVEL = Controller.METADATA_VERSION;
+    private static final int LEVEL = Features.METADATA_VERSION;
     private static final String ELIGIBLE = "eligible.leader.replicas.version";
 
     private final Cluster cluster = new Cluster(2);

@@ -217,6 +217,6 @@ class MetadataImageTest {
         cluster.create(InternalTopics.consumerOffsets(50, (short) 3, 1_048_576));
         cluster.register(2);
         cluster.commit(cluster.controller.unfence(cluster.image, 2));
-        assertThat(cluster.image.features()).containsEntry("metadata.version", Controller.METADATA_VERSION);
+        assertThat(cluster.image.features()).containsEntry("metadata.version", Features.METADATA_VERSION);
     }
 }

@@ -1,6 +1,5 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.core.controller.Features;
 import io.highwater.broker.core.controller.MetadataImage;
 import io.highwater.broker.core.controller.MetadataRecord;
@@ -135,7 +134,7 @@ public final class MetadataFold {
     private static void requireKnownVersion(MetadataRecord record) {
         if (record.message() instanceof FeatureLevelRecord feature
                 && feature.name().equals(Features.METADATA)
-                && feature.featureLevel() > Controller.METADATA_VERSION) {
+                && feature.featureLevel() > Features.METADATA_VERSION) {
             Features.obstacle(Map.of(feature.name(), feature.featureLevel())).ifPresent(obstacle -> {
                 throw new UnsupportedMetadataException(obstacle);
             });
