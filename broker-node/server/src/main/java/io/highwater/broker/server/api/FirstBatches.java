@@ -71,7 +71,7 @@ final class FirstBatches {
     AppendOutcome refuse(Partition partition, Producer producer) {
         if (refused.isEmpty()
                 || !awaitsFirst(producer, partition.shard().monotonicMs())
-                || partition.knowsProducer(producer.id())) {
+                || partition.log().producers().knows(producer.id())) {
             return null;
         }
         return AppendOutcome.failed(

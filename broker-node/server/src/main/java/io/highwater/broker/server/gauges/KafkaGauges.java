@@ -22,7 +22,7 @@ public record KafkaGauges(Node node) {
         static Replica of(Partition partition) {
             return new Replica(
                     partition.id(),
-                    partition.sizeInBytes(),
+                    partition.log().size(),
                     partition.logStartOffset(),
                     partition.nextOffset(),
                     ReplicationState.of(partition).stream().findAny());

@@ -6,7 +6,6 @@ import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.net.Listeners;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.storage.Storage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +89,8 @@ public final class NodeGauges {
     }
 
     private List<Long> sizes() {
-        return await(node.partitions().survey(node.shards().first(), Partition::sizeInBytes));
+        return await(node.partitions()
+                .survey(node.shards().first(), partition -> partition.log().size()));
     }
 
     static <T> T await(CompletionStage<T> answer) {

@@ -71,7 +71,9 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
     private List<Replica> replicas(Partition partition) {
         var replicas = new ArrayList<Replica>(1);
         TopicPartition id = partition.id();
-        storage.pathOf(id).ifPresent(path -> replicas.add(new Replica(path, id, partition.sizeInBytes(), 0, false)));
+        storage.pathOf(id)
+                .ifPresent(path ->
+                        replicas.add(new Replica(path, id, partition.log().size(), 0, false)));
         partition
                 .future()
                 .ifPresent(future ->

@@ -69,7 +69,7 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
             ErrorCode missing = node.metadata().missing(id);
             return response.errorCode(call.code(missing)).errorMessage("%s: %s".formatted(id, missing.message()));
         }
-        partition.visitProducers(producer -> {
+        partition.log().producers().forEach(producer -> {
             call.scale().accept(PRODUCER_BYTES);
             response.activeProducers().add(describe(producer));
         });

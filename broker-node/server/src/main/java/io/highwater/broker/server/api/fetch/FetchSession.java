@@ -59,7 +59,7 @@ final class FetchSession {
 
         /// On the shard of the partition, while the request waits for that shard.
         void parkAt(Partition partition) {
-            partition.park(this);
+            partition.fetches().park(this);
             parkedAt = partition;
         }
 
@@ -160,7 +160,7 @@ final class FetchSession {
             if (partition != null) {
                 unparking
                         .computeIfAbsent(partition.shard(), _ -> new ArrayList<>())
-                        .add(() -> partition.unpark(entry));
+                        .add(() -> partition.fetches().unpark(entry));
             }
         }
         unparking.forEach((owner, steps) -> owner.run(() -> steps.forEach(Runnable::run)));

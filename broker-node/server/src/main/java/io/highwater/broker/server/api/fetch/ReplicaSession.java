@@ -233,7 +233,7 @@ final class ReplicaSession {
             node.shards().of(id).run(() -> {
                 Partition partition = node.partitions().find(id);
                 if (partition != null) {
-                    partition.unwatch(entry);
+                    partition.fetches().unwatch(entry);
                 }
             });
         }
@@ -298,17 +298,19 @@ final class ReplicaSession {
         // One that has changed its log directory goes on in the same epoch, and knows nothing of its followers.
         entry.isNew |= !partition.equals(entry.watched);
         ReadOutcome outcome = partition.reader().read(fetch, maxBytes, entry.isNew);
-        entry.isAwaited = partition.isAwaitedFrom(target.offset());
-        entry.isThrottled = partition.isThrottledFor(replica);
+        entry.isAwaited = partition.fetches().isAwaitedFrom(target.offset());
+        entry.isThrottled = partition.throttling().isThrottledFor(replica);
         entry.isWithheld = maxBytes == PartitionReader.NO_RECORDS
-                || (entry.isThrottled && outcome.sizeInBytes() > 0 && throttle.waitMs(partition.steadyMs()) > 0);
+                || (entry.isThrottled
+                        && outcome.sizeInBytes() > 0
+                        && throttle.waitMs(partition.shard().monotonicMs()) > 0);
         if (!entry.isWithheld) {
             budget.spend(partition, outcome);
         }
         entry.trickles =
                 !entry.isWithheld && outcome.sizeInBytes() > 0 && Trickle.applies(partition, replica, maxBytes);
         if (entry.isNew && outcome.error() == ErrorCode.NONE) {
-            partition.watch(entry);
+            partition.fetches().watch(entry);
             entry.watched = partition;
         }
         return CompletableFuture.completedFuture(entry.isWithheld ? outcome.withoutRecords() : outcome);

@@ -21,7 +21,7 @@ final class Trickle {
     /// Whether records of this partition make a whole answer wait. Not where the follower is in sync, because producers
     /// wait for it there. On the shard of the partition.
     static boolean applies(Partition partition, int follower, int maxBytes) {
-        return maxBytes < MIN_BYTES && partition.isBehind(follower);
+        return maxBytes < MIN_BYTES && partition.throttling().isBehind(follower);
     }
 
     /// Runs `answer` now, or [#GAP_MS] after the one before it.

@@ -149,7 +149,7 @@ final class DirectoryMove implements FutureReplica {
             end();
             return;
         }
-        long waitMs = throttle.waitMs(partition.steadyMs());
+        long waitMs = throttle.waitMs(partition.shard().monotonicMs());
         if (waitMs > 0) {
             partition.shard().schedule(waitMs, () -> next(to));
             return;
@@ -203,7 +203,7 @@ final class DirectoryMove implements FutureReplica {
 
     private void copied(Copies.Copy to, ByteBuf bytes) {
         AppendResult result = append(to.log(), bytes);
-        throttle.copied(bytes.readableBytes(), partition.steadyMs());
+        throttle.copied(bytes.readableBytes(), partition.shard().monotonicMs());
         if (result.error() == ErrorCode.NONE) {
             // Others on this shard have their turn.
             partition.shard().execute(() -> next(to));

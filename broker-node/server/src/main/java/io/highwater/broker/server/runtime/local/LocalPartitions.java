@@ -273,7 +273,7 @@ public final class LocalPartitions {
                 Partition here = partitions.find(id);
                 if (here != null) {
                     here.reconfigure(config, minInsyncReplicas);
-                    here.throttle(settings);
+                    here.throttling().configure(settings);
                 }
             });
         }

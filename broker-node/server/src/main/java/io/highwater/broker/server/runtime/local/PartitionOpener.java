@@ -170,10 +170,10 @@ final class PartitionOpener {
     private void add(Request request, Storage.Opened opened, Shard shard) {
         var partition = new Partition(
                 request.topicId(), opened.log(), opened.highWatermark(), shard, background, flushes, metrics);
-        partition.onFault(cause -> failDirectoryOf(partition, cause));
-        partition.onDamage(() -> listener.damaged(partition.id()));
-        partition.onCut(listener::cut);
-        partition.throttle(request.settings());
+        partition.listeners().onFault(cause -> failDirectoryOf(partition, cause));
+        partition.listeners().onDamage(() -> listener.damaged(partition.id()));
+        partition.listeners().onCheckpointDue(listener::cut);
+        partition.throttling().configure(request.settings());
         partition.tiering().mayBeBehind(!request.isNew());
         partitions.add(partition);
         listener.opened(partition);

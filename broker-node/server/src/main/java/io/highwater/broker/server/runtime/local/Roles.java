@@ -81,7 +81,7 @@ final class Roles {
 
     private void decided(Partition partition, Leading leading, PartitionState state, MetadataImage image) {
         Set<Integer> before = leading.rules().state().inSync();
-        leading.on(new ReplicationEvent.Decided(state, partition.steadyMs()));
+        leading.on(new ReplicationEvent.Decided(state, partition.shard().monotonicMs()));
         int left = missing(before, state.inSync());
         int joined = missing(state.inSync(), before);
         if (left + joined > 0) {
@@ -167,8 +167,8 @@ final class Roles {
         partition
                 .leading()
                 .filter(leading -> leading.rules().hasFollowers())
-                .ifPresent(leading ->
-                        leading.on(new ReplicationEvent.Brokers(eligible(partition, image), partition.steadyMs())));
+                .ifPresent(leading -> leading.on(new ReplicationEvent.Brokers(
+                        eligible(partition, image), partition.shard().monotonicMs())));
     }
 
     private static Optional<PartitionImage> find(Partition partition, MetadataImage image) {

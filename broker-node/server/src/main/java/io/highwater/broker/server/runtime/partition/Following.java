@@ -118,7 +118,7 @@ public final class Following implements Role {
     /// The object store has the records before `offset`, so they are committed.
     void committed(long offset) {
         if (follower.appended(offset, log.nextOffset())) {
-            partition.highWatermarkMoved();
+            partition.fetches().highWatermarkMoved();
         }
     }
 
@@ -148,7 +148,7 @@ public final class Following implements Role {
             }
         }
         if (follower.appended(answer.highWatermark(), log.nextOffset())) {
-            partition.highWatermarkMoved();
+            partition.fetches().highWatermarkMoved();
         }
         log.deleteRecords(Math.min(answer.logStartOffset(), follower.highWatermark()));
         if (size > 0) {
@@ -192,7 +192,7 @@ public final class Following implements Role {
                 .deleteLater(
                         log.truncateTo(truncation.offset(), partition.shard().nowMs()));
         follower.truncated(log.nextOffset());
-        partition.cut();
+        partition.listeners().checkpointDue();
         return ErrorCode.NONE;
     }
 
@@ -204,7 +204,7 @@ public final class Following implements Role {
         partition
                 .upkeep()
                 .deleteLater(log.truncateFully(offset, partition.shard().nowMs()));
-        partition.cut();
+        partition.listeners().checkpointDue();
         return ErrorCode.NONE;
     }
 }

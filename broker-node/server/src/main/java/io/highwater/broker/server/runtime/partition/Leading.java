@@ -136,7 +136,7 @@ public final class Leading implements Role {
                 if (verdict != ErrorCode.NONE) {
                     return refused(AppendOutcome.failed(verdict, verdict.message()), terms);
                 }
-                if (needsEarlierBatch && !partition.knowsProducer(producer.id())) {
+                if (needsEarlierBatch && !partition.log().producers().knows(producer.id())) {
                     var early = AppendOutcome.failed(
                             ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "A transaction begins with sequence 0");
                     return refused(early, terms);
@@ -171,7 +171,7 @@ public final class Leading implements Role {
         if (deferredFrom != NOTHING_DEFERRED) {
             deferredFrom = NOTHING_DEFERRED;
             if (leader.highWatermark() < log.nextOffset()) {
-                partition.wakeFollowers();
+                partition.fetches().wakeFollowers();
             }
         }
     }
@@ -219,7 +219,8 @@ public final class Leading implements Role {
     private CompletionStage<AppendOutcome> appended(
             int bytes, AppendResult result, short acks, int timeoutMs, AppendOrigin origin) {
         var outcome = AppendOutcome.written(result.baseOffset(), result.logAppendTimeMs(), log.logStartOffset());
-        leader.on(new ReplicationEvent.Appended(log.nextOffset(), leader.hasFollowers() ? partition.steadyMs() : 0));
+        leader.on(new ReplicationEvent.Appended(
+                log.nextOffset(), leader.hasFollowers() ? partition.shard().monotonicMs() : 0));
         durable();
         partition.appended(result.duplicate() ? 0 : bytes, result.rolled());
         long nextOffset = result.lastOffset() + 1;
@@ -257,13 +258,13 @@ public final class Leading implements Role {
 
     /// As [PartitionLeader#committed].
     void committed(long offset) {
-        carryOut(leader.committed(offset, partition.steadyMs()));
+        carryOut(leader.committed(offset, partition.shard().monotonicMs()));
     }
 
     /// The log goes on behind the records in the object store.
     void skipped() {
         committed(log.nextOffset());
-        partition.wakeFollowers();
+        partition.fetches().wakeFollowers();
         partition.flush();
     }
 
@@ -297,7 +298,7 @@ public final class Leading implements Role {
                 case ReplicationEffect.HighWatermark(long offset) -> {
                     waitingForAll.completeUpTo(offset);
                     coordinators.completeUpTo(offset);
-                    partition.highWatermarkMoved();
+                    partition.fetches().highWatermarkMoved();
                     checkpointIfDue();
                 }
                 case ReplicationEffect.Reject rejection -> refusal = rejection.error();
@@ -322,7 +323,7 @@ public final class Leading implements Role {
     private void checkpointIfDue() {
         if (highWatermark() >= checkpointAt) {
             checkpointAt = Long.MAX_VALUE;
-            partition.cut();
+            partition.listeners().checkpointDue();
         }
     }
 

@@ -3,12 +3,8 @@ package io.highwater.broker.server.runtime.partition;
 import io.highwater.broker.core.replication.PartitionFollower;
 import io.highwater.broker.core.replication.PartitionLeader;
 import io.highwater.broker.log.AppendOrigin;
-import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.PartitionLog;
-import io.highwater.broker.log.ScrubTask;
-import io.highwater.broker.log.producer.ProducerState;
-import io.highwater.broker.log.segment.DamagedRange;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -18,22 +14,17 @@ import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.storage.Storage;
 import io.netty.buffer.ByteBuf;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One partition that has a replica here: its log, this node's role, and the fetches that wait for more records.
+/// One partition that has a replica here: its log and this node's role.
 ///
 /// The log stays when the leader changes; [Role] is what comes and goes. A map of this file: plain facts, the role,
-/// append, waiting fetches, the disk, the end.
+/// append, the disk, the end.
 ///
 /// Thread-safety: none; owned by its shard.
 public final class Partition {
@@ -54,15 +45,11 @@ public final class Partition {
     private final PartitionUpkeep upkeep;
     private final PartitionTiering tiering;
     private final PartitionReader reader;
+    private final DelayedFetches fetches = new DelayedFetches(this);
+    private final PartitionThrottling throttling = new PartitionThrottling(this);
+    private final PartitionListeners listeners = new PartitionListeners();
     private final Stall stall = new Stall();
-    private final Set<FetchWaiter> parked = new LinkedHashSet<>();
-    private final Set<ReplicaWatch> watches = new LinkedHashSet<>(4);
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private Consumer<Throwable> onFault = _ -> {};
-    private Runnable onDamage = () -> {};
-    private Runnable onCut = () -> {};
-    private ThrottledReplicas throttledHere = ThrottledReplicas.NONE;
-    private ThrottledReplicas throttledThere = ThrottledReplicas.NONE;
     private @Nullable FutureReplica future;
     private Role role;
     private volatile boolean closing;
@@ -116,11 +103,6 @@ public final class Partition {
         return log.nextOffset();
     }
 
-    /// The clock that replicas are measured by: it does not jump.
-    public long steadyMs() {
-        return shard.nanoTime() / 1_000_000;
-    }
-
     /// Consumers see everything before it.
     public long highWatermark() {
         return role.highWatermark();
@@ -133,11 +115,6 @@ public final class Partition {
     /// Whether this node leads it.
     public boolean isLeader() {
         return role instanceof Leading;
-    }
-
-    /// Bytes of all segments.
-    public long sizeInBytes() {
-        return log.size();
     }
 
     /// Where the log is, for checkpoints.
@@ -180,6 +157,21 @@ public final class Partition {
         return tiering;
     }
 
+    /// The fetches that wait for its records.
+    public DelayedFetches fetches() {
+        return fetches;
+    }
+
+    /// Which of its replicas are throttled.
+    public PartitionThrottling throttling() {
+        return throttling;
+    }
+
+    /// Who is told of its faults and due checkpoints.
+    public PartitionListeners listeners() {
+        return listeners;
+    }
+
     /// What compaction does here.
     public PartitionCompaction compaction() {
         return compaction;
@@ -200,38 +192,13 @@ public final class Partition {
         return !closing && !offline;
     }
 
-    /// Hears when the disk under this partition fails: others lie on the same one.
-    public void onFault(Consumer<Throwable> listener) {
-        onFault = listener;
-    }
-
-    /// Hears when records could not be read because they are damaged. The disk as a whole is not.
-    public void onDamage(Runnable listener) {
-        onDamage = listener;
-    }
-
-    /// Hears when its checkpoints are due: the start of a tiered log has moved, a new leader has committed
-    /// inherited records, or records at the end were dropped. They must not say for long that the log was flushed
-    /// beyond its end: other records will be there soon.
-    public void onCut(Runnable listener) {
-        onCut = listener;
-    }
-
-    void cut() {
-        onCut.run();
-    }
-
-    void damaged() {
-        onDamage.run();
-    }
-
     public void reconfigure(LogConfig config, int minInsyncReplicas) {
         boolean wasTiered = tiering.isEnabled();
         log.reconfigure(config);
         tiering.changed();
         if (wasTiered != tiering.isEnabled()) {
             // Recovery takes the start of a tiered log from the checkpoint alone.
-            cut();
+            listeners.checkpointDue();
             startMoved();
         }
         if (role instanceof Leading leading) {
@@ -246,36 +213,6 @@ public final class Partition {
         return reader;
     }
 
-    /// Holds nodes to a rate while replicas catch up: those that fetch, and those that are fetched from.
-    ///
-    /// @param settings of the topic, which name them
-    public void throttle(Map<String, String> settings) {
-        int number = id.partition();
-        throttledHere = ThrottledReplicas.of(settings, "follower.replication.throttled.replicas", number);
-        throttledThere = ThrottledReplicas.of(settings, "leader.replication.throttled.replicas", number);
-    }
-
-    /// Whether this node has to take its time to catch up.
-    ///
-    /// @param nodeId this node
-    public boolean isThrottled(int nodeId) {
-        return throttledHere.contains(nodeId);
-    }
-
-    /// Whether a follower of this leader has to take its time to catch up: when the leader is throttled, all that
-    /// producers do not wait for.
-    public boolean isThrottledFor(int follower) {
-        return role instanceof Leading leading
-                && throttledThere.contains(leading.rules().self())
-                && isBehind(follower);
-    }
-
-    /// Whether this node leads, and the follower is not in sync.
-    public boolean isBehind(int follower) {
-        return role instanceof Leading leading
-                && !leading.rules().state().inSync().contains(follower);
-    }
-
     // --- the role
 
     /// This node leads the partition from now on.
@@ -283,7 +220,8 @@ public final class Partition {
     /// @param start what the controller decided and what is configured; how far the log is comes from here
     public void lead(LeaderStart start, InSyncReplicaChanges changes) {
         long highWatermark = highWatermark();
-        var leading = new Leading(this, new PartitionLeader(start.at(highWatermark, log), steadyMs()), changes, lane);
+        var leading = new Leading(
+                this, new PartitionLeader(start.at(highWatermark, log), shard.monotonicMs()), changes, lane);
         change(leading);
         leading.begun(highWatermark);
     }
@@ -304,9 +242,8 @@ public final class Partition {
         stall.end();
         end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another node leads the partition now"));
         // A request must not wait for a role that is over; and a new leader may see further than before.
-        wakeParked();
-        watches.forEach(ReplicaWatch::urgent);
-        watches.clear();
+        fetches.wakeAll();
+        fetches.endWatches();
         tiering.changed();
         commit.catchUp();
     }
@@ -317,6 +254,10 @@ public final class Partition {
             case Following following -> following.end();
             case Leaderless _ -> {}
         }
+    }
+
+    Role role() {
+        return role;
     }
 
     /// How this node leads the partition; empty when it does not.
@@ -345,11 +286,6 @@ public final class Partition {
         return notLeader();
     }
 
-    /// Whether the log remembers anything of an idempotent producer.
-    public boolean knowsProducer(long producerId) {
-        return log.producers().knows(producerId);
-    }
-
     /// Appends the batch of a coordinator of this node. The buffer must stay valid until this returns, not
     /// longer. Completes on this shard.
     public CompletionStage<AppendOutcome> appendInternal(ByteBuf batch) {
@@ -373,106 +309,13 @@ public final class Partition {
         if (rolled) {
             tiering.changed();
         }
-        if (!watches.isEmpty()) {
-            watches.forEach(isAwaitedFrom(log.nextOffset() - 1) ? watch -> watch.appended(bytes) : ReplicaWatch::news);
-        }
-    }
-
-    /// Whether a request waits for followers to get the log from this offset on; see [Leading#appendDeferred].
-    public boolean isAwaitedFrom(long offset) {
-        return !(role instanceof Leading leading) || offset < leading.deferredFrom();
-    }
-
-    void wakeFollowers() {
-        watches.forEach(ReplicaWatch::urgent);
-    }
-
-    void highWatermarkMoved() {
-        wakeParked();
-        if (!watches.isEmpty()) {
-            watches.forEach(ReplicaWatch::news);
-        }
+        fetches.appended(bytes);
     }
 
     void startMoved() {
         tiering.changed();
-        wakeParked();
-        // Or the records would be back when a follower leads.
-        wakeFollowers();
-    }
-
-    // --- waiting fetches
-
-    /// Calls the waiter once when there is more to read, or less, or the role has changed.
-    public void park(FetchWaiter waiter) {
-        parked.add(waiter);
-    }
-
-    public void unpark(FetchWaiter waiter) {
-        parked.remove(waiter);
-    }
-
-    /// There may be more to read, or less.
-    public void wakeParked() {
-        if (!parked.isEmpty()) {
-            List<FetchWaiter> woken = List.copyOf(parked);
-            parked.clear();
-            woken.forEach(FetchWaiter::wake);
-        }
-    }
-
-    /// Tells a follower of everything new, until this node no longer leads or the watch ends.
-    public void watch(ReplicaWatch watch) {
-        watches.add(watch);
-    }
-
-    public void unwatch(ReplicaWatch watch) {
-        watches.remove(watch);
-    }
-
-    // --- producers
-
-    /// Shows the producers that this partition remembers.
-    public void visitProducers(Consumer<ProducerState> visitor) {
-        log.producers().forEach(visitor);
-    }
-
-    // --- released names of its upkeep
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public int forgetProducers(long nowMs, long silentMs) {
-        return upkeep.forgetProducers(nowMs, silentMs);
-    }
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public ErrorCode deleteRecords(long offset) {
-        return upkeep.deleteRecords(offset);
-    }
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public void cleanUp(long producerExpirationMs) {
-        upkeep.cleanUp(producerExpirationMs);
-    }
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public void deleteLater(DeletionTask deletion) {
-        upkeep.deleteLater(deletion);
-    }
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public Optional<ScrubTask> prepareScrub(long fromOffset) {
-        return upkeep.prepareScrub(fromOffset);
-    }
-
-    /// @deprecated see [#upkeep]
-    @Deprecated
-    public List<DamagedRange> scrubbed(ScrubTask task) {
-        return upkeep.scrubbed(task);
+        // The followers too, or the records would be back when one of them leads.
+        fetches.wakeAll();
     }
 
     // --- the disk
@@ -525,7 +368,7 @@ public final class Partition {
         LOG.atError().addKeyValue("partition", id).setCause(cause).log("the disk failed; the partition is offline");
         endRole(AppendOutcome.failed(
                 ErrorCode.KAFKA_STORAGE_ERROR, "the disk under this partition failed: " + cause.getMessage()));
-        onFault.accept(cause);
+        listeners.failed(cause);
     }
 
     // --- the end
@@ -551,8 +394,7 @@ public final class Partition {
         stall.end();
         end(role, answer);
         tiering.changed();
-        wakeParked();
-        watches.forEach(ReplicaWatch::urgent);
+        fetches.wakeAll();
     }
 
     @Override

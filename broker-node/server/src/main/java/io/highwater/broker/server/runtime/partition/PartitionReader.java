@@ -200,7 +200,11 @@ public final class PartitionReader {
 
     private ErrorCode acknowledge(ReplicaFetch fetch) {
         var event = new ReplicationEvent.Fetched(
-                fetch.replica(), fetch.brokerEpoch(), fetch.leaderEpoch(), fetch.offset(), partition.steadyMs());
+                fetch.replica(),
+                fetch.brokerEpoch(),
+                fetch.leaderEpoch(),
+                fetch.offset(),
+                partition.shard().monotonicMs());
         return partition
                 .leading()
                 .map(leading -> leading.fetched(event, fetch.logStartOffset()))
@@ -218,7 +222,7 @@ public final class PartitionReader {
                     .addKeyValue("partition", partition.id())
                     .setCause(cause)
                     .log("a batch on the disk is damaged");
-            partition.damaged();
+            partition.listeners().damaged();
             return ErrorCode.CORRUPT_MESSAGE;
         }
         partition.fault(cause);

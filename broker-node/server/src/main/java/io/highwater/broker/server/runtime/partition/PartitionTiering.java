@@ -82,8 +82,8 @@ public final class PartitionTiering {
         long nowMs = partition.shard().nowMs();
         partition.upkeep().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
         try {
-            if (partition.steadyMs() >= nextRollMs && log.tiering().rollIfExpired(nowMs)) {
-                nextRollMs = partition.steadyMs() + rollIntervalMs;
+            if (partition.shard().monotonicMs() >= nextRollMs && log.tiering().rollIfExpired(nowMs)) {
+                nextRollMs = partition.shard().monotonicMs() + rollIntervalMs;
             }
         } catch (DiskFullException _) {
             // Uploading the other segments makes room.
@@ -98,7 +98,7 @@ public final class PartitionTiering {
         partition.leading().ifPresent(leading -> leading.committed(offset));
         log.deleteRecords(offset);
         partition.startMoved();
-        partition.cut();
+        partition.listeners().checkpointDue();
     }
 
     /// Lets the local log begin at the offset of the prehistory, unless role or settings change meanwhile. A log

@@ -105,7 +105,7 @@ public final class PartitionUpkeep {
                         .addKeyValue("offset", log.logStartOffset())
                         .log("dropped old segments");
                 deleteLater(deletion);
-                partition.wakeParked();
+                partition.fetches().wakeParked();
             }
         } catch (DiskFullException e) {
             LOG.atDebug()

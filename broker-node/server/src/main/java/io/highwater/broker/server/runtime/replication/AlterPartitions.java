@@ -157,7 +157,8 @@ public final class AlterPartitions implements InSyncReplicaChanges {
                 Proposal proposal = sent.get(new Key(topic.topicId(), data.partitionIndex()));
                 if (proposal != null) {
                     Shard home = proposal.partition.shard();
-                    home.run(() -> answered(proposal, data, proposal.partition.steadyMs()));
+                    home.run(() ->
+                            answered(proposal, data, proposal.partition.shard().monotonicMs()));
                 }
             }
         }

@@ -375,12 +375,12 @@ final class ReplicaFetcher {
         if (bytes == 0 || !mustNotHurry(partition)) {
             return 0;
         }
-        owner.throttle().copied(bytes, partition.steadyMs());
-        return owner.throttle().waitMs(partition.steadyMs());
+        owner.throttle().copied(bytes, partition.shard().monotonicMs());
+        return owner.throttle().waitMs(partition.shard().monotonicMs());
     }
 
     private boolean mustNotHurry(Partition partition) {
-        return partition.isThrottled(settings.nodeId()) && !owner.isInSync(partition);
+        return partition.throttling().isThrottled(settings.nodeId()) && !owner.isInSync(partition);
     }
 
     private void goOn(Entry entry, Following following, FollowerFetch asked) {
@@ -416,7 +416,7 @@ final class ReplicaFetcher {
             }
             // What was copied may have to be waited for longer than the throttle says at a time.
             long moreMs = partition.following().isPresent() && mustNotHurry(partition)
-                    ? owner.throttle().waitMs(partition.steadyMs())
+                    ? owner.throttle().waitMs(partition.shard().monotonicMs())
                     : 0;
             if (moreMs > 0) {
                 comeBack(partition, leaderEpoch, moreMs);

@@ -48,7 +48,8 @@ public final class ReplicaLagCheck implements AutoCloseable {
         partition
                 .leading()
                 .filter(leading -> leading.rules().hasFollowers())
-                .ifPresent(leading -> leading.on(new ReplicationEvent.Tick(partition.steadyMs())));
+                .ifPresent(leading ->
+                        leading.on(new ReplicationEvent.Tick(partition.shard().monotonicMs())));
         return true;
     }
 

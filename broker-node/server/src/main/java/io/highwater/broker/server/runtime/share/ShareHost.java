@@ -101,7 +101,7 @@ final class ShareHost implements FetchWaiter {
 
     void start() {
         around.sessions.add(owner, bytes(key));
-        partition.park(this);
+        partition.fetches().park(this);
         load();
     }
 
@@ -205,7 +205,7 @@ final class ShareHost implements FetchWaiter {
         if (partition.reader().checkLeader(leaderEpoch) != ErrorCode.NONE) {
             end();
         } else if (!hasEnded) {
-            partition.park(this);
+            partition.fetches().park(this);
             offer();
         }
     }
@@ -374,7 +374,7 @@ final class ShareHost implements FetchWaiter {
         hasEnded = true;
         share = null;
         onEnd.run();
-        partition.unpark(this);
+        partition.fetches().unpark(this);
         alarm.cancel();
         charge(0);
         around.sessions.add(owner, -bytes(key));

@@ -66,7 +66,7 @@ final class ColdReader {
         this.remote = remote;
         this.shared = shared;
         this.cache = shared.cache();
-        this.roomCheck = new Alarm(shard, partition::wakeParked);
+        this.roomCheck = new Alarm(shard, partition.fetches()::wakeParked);
     }
 
     void learn(Manifest newer) {
@@ -165,7 +165,7 @@ final class ColdReader {
                 failures.put(offset, report(error));
                 shard.schedule(FAILURE_MS, () -> failures.remove(offset));
             }
-            partition.wakeParked();
+            partition.fetches().wakeParked();
         }));
     }
 

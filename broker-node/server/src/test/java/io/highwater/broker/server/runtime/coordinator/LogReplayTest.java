@@ -71,7 +71,7 @@ class LogReplayTest {
     @Test
     void damageIsReportedForRepairAndWaitedFor() {
         var isReported = new AtomicBoolean();
-        partition.onDamage(() -> isReported.set(true));
+        partition.listeners().onDamage(() -> isReported.set(true));
         disk.fail(FOR_EVER, LogReplayTest::isSecond, file -> new CorruptBatchException(file, 0, "rotten"));
         CompletableFuture<Void> loaded = load();
         shard.runFor(60_000);

@@ -144,7 +144,7 @@ class PartitionRolesTest {
     @Test
     void aLeaderWritesDownThatItHasCommittedWhatAnotherLeaderMayHaveReplaced() {
         var checkpoints = new AtomicInteger();
-        partition.onCut(checkpoints::incrementAndGet);
+        partition.listeners().onCheckpointDue(checkpoints::incrementAndGet);
         partition.follow(2, 5);
         Following following = partition.following().orElseThrow();
         following.take(following.next(), new LeaderAnswer.Records(0, 0), batch(0, 5));
@@ -161,7 +161,7 @@ class PartitionRolesTest {
     @Test
     void whoDropsRecordsSaysSoToTheCheckpoints() {
         var cuts = new AtomicInteger();
-        partition.onCut(cuts::incrementAndGet);
+        partition.listeners().onCheckpointDue(cuts::incrementAndGet);
         partition.follow(2, 5);
         Following following = partition.following().orElseThrow();
         following.take(following.next(), new LeaderAnswer.Records(0, 0), batch(0, 5));

@@ -1,0 +1,78 @@
+package io.highwater.broker.server.runtime.partition;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Holds the fetches that wait for the records of one partition, as Apache Kafka's fetch purgatory does. A consumer's
+/// fetch is parked and woken once; a follower watches until the role changes.
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class DelayedFetches {
+    private final Partition partition;
+    private final Set<FetchWaiter> parked = new LinkedHashSet<>();
+    private final Set<ReplicaWatch> watches = new LinkedHashSet<>(4);
+
+    DelayedFetches(Partition partition) {
+        this.partition = partition;
+    }
+
+    /// Calls the waiter once when there is more to read, or less, or the role has changed.
+    public void park(FetchWaiter waiter) {
+        parked.add(waiter);
+    }
+
+    public void unpark(FetchWaiter waiter) {
+        parked.remove(waiter);
+    }
+
+    /// There may be more to read, or less.
+    public void wakeParked() {
+        if (!parked.isEmpty()) {
+            List<FetchWaiter> woken = List.copyOf(parked);
+            parked.clear();
+            woken.forEach(FetchWaiter::wake);
+        }
+    }
+
+    /// Tells a follower of everything new, until this node no longer leads or the watch ends.
+    public void watch(ReplicaWatch watch) {
+        watches.add(watch);
+    }
+
+    public void unwatch(ReplicaWatch watch) {
+        watches.remove(watch);
+    }
+
+    /// Whether a request waits for followers to get the log from this offset on; see [Leading#appendDeferred].
+    public boolean isAwaitedFrom(long offset) {
+        return !(partition.role() instanceof Leading leading) || offset < leading.deferredFrom();
+    }
+
+    void appended(int bytes) {
+        if (!watches.isEmpty()) {
+            watches.forEach(
+                    isAwaitedFrom(partition.nextOffset() - 1) ? watch -> watch.appended(bytes) : ReplicaWatch::news);
+        }
+    }
+
+    void highWatermarkMoved() {
+        wakeParked();
+        if (!watches.isEmpty()) {
+            watches.forEach(ReplicaWatch::news);
+        }
+    }
+
+    void wakeFollowers() {
+        watches.forEach(ReplicaWatch::urgent);
+    }
+
+    void wakeAll() {
+        wakeParked();
+        wakeFollowers();
+    }
+
+    void endWatches() {
+        watches.clear();
+    }
+}
