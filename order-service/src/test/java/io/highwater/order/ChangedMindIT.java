@@ -2,8 +2,8 @@ package io.highwater.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.order.ordering.ChangeOrder;
-import io.highwater.order.ordering.PlaceOrder;
+import io.highwater.order.ordering.OrderCommandHandler;
+import io.highwater.order.ordering.OrderService;
 import io.highwater.testing.TestDatabase;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,10 +36,10 @@ class ChangedMindIT {
     private int port;
 
     @Autowired
-    private PlaceOrder placeOrder;
+    private OrderService orderService;
 
     @Autowired
-    private ChangeOrder saga;
+    private OrderCommandHandler saga;
 
     @Autowired
     private JdbcClient jdbc;
@@ -48,7 +48,7 @@ class ChangedMindIT {
 
     @BeforeEach
     void place() {
-        placeOrder.handle(id, "alice", List.of(new PlaceOrder.Item("book", 2)));
+        orderService.place(id, "alice", List.of(new OrderService.Item("book", 2)));
     }
 
     @Test

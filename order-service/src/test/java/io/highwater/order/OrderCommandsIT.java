@@ -8,12 +8,12 @@ import io.highwater.contracts.Topics;
 import io.highwater.contracts.orders.ConfirmOrder;
 import io.highwater.contracts.orders.RejectOrder;
 import io.highwater.contracts.orders.ShipOrder;
-import io.highwater.order.ordering.ChangeOrder;
 import io.highwater.order.ordering.Order;
+import io.highwater.order.ordering.OrderCommandHandler;
+import io.highwater.order.ordering.OrderRepository;
+import io.highwater.order.ordering.OrderService;
 import io.highwater.order.ordering.OrderState;
 import io.highwater.order.ordering.OrderStatus;
-import io.highwater.order.ordering.Orders;
-import io.highwater.order.ordering.PlaceOrder;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
@@ -45,10 +45,10 @@ class OrderCommandsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Autowired
-    private PlaceOrder placeOrder;
+    private OrderService orderService;
 
     @Autowired
-    private Orders orders;
+    private OrderRepository orders;
 
     @Autowired
     private JdbcClient jdbc;
@@ -64,7 +64,7 @@ class OrderCommandsIT {
 
     @BeforeEach
     void place() {
-        placeOrder.handle(id, "alice", List.of(new PlaceOrder.Item("book", 2)));
+        orderService.place(id, "alice", List.of(new OrderService.Item("book", 2)));
     }
 
     @Test
@@ -77,28 +77,28 @@ class OrderCommandsIT {
     }
 
     @Test
-    void anOrderTakesTwentyRoundTrips(@Autowired ChangeOrder change, @Autowired MeterRegistry meters) {
+    void anOrderTakesTwentyRoundTrips(@Autowired OrderCommandHandler commandHandler, @Autowired MeterRegistry meters) {
         new Trips(20, 3).assertTakenBy(meters, () -> {
             var order = UUID.randomUUID();
-            placeOrder.handle(order, "bob", List.of(new PlaceOrder.Item("book", 1))); // prices, the writes, commit
-            change.confirm(order); // order, lines, history, the writes, commit
-            change.ship(order);
+            orderService.place(order, "bob", List.of(new OrderService.Item("book", 1))); // prices, the writes, commit
+            commandHandler.confirm(order); // order, lines, history, the writes, commit
+            commandHandler.ship(order);
         });
     }
 
     @Test
     void anOrderTakesAStatementForEachTable() {
-        var items = List.of(new PlaceOrder.Item("book", 2), new PlaceOrder.Item("lamp", 1));
+        var items = List.of(new OrderService.Item("book", 2), new OrderService.Item("lamp", 1));
 
-        assertThat(Statements.of(() -> placeOrder.handle(UUID.randomUUID(), "bob", items)))
+        assertThat(Statements.of(() -> orderService.place(UUID.randomUUID(), "bob", items)))
                 .hasSize(5); // prices, order, lines, history, outbox
     }
 
     @Test
-    void aChangeReadsEachTableOnceAndWritesWhatIsNew(@Autowired ChangeOrder change) {
+    void aChangeReadsEachTableOnceAndWritesWhatIsNew(@Autowired OrderCommandHandler commandHandler) {
         // order, lines, history; order, history, outbox
-        assertThat(Statements.of(() -> change.confirm(id))).hasSize(6);
-        assertThat(Statements.of(() -> change.ship(id))).hasSize(6);
+        assertThat(Statements.of(() -> commandHandler.confirm(id))).hasSize(6);
+        assertThat(Statements.of(() -> commandHandler.ship(id))).hasSize(6);
     }
 
     @Test

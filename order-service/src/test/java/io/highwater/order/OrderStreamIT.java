@@ -2,8 +2,8 @@ package io.highwater.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.order.ordering.ChangeOrder;
-import io.highwater.order.ordering.PlaceOrder;
+import io.highwater.order.ordering.OrderCommandHandler;
+import io.highwater.order.ordering.OrderService;
 import io.highwater.testing.TestDatabase;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,17 +38,17 @@ class OrderStreamIT {
     private int port;
 
     @Autowired
-    private PlaceOrder placeOrder;
+    private OrderService placeOrder;
 
     @Autowired
-    private ChangeOrder saga;
+    private OrderCommandHandler saga;
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final UUID id = UUID.randomUUID();
 
     @BeforeEach
     void place() {
-        placeOrder.handle(id, "alice", List.of(new PlaceOrder.Item("book", 2)));
+        placeOrder.place(id, "alice", List.of(new OrderService.Item("book", 2)));
     }
 
     @AfterEach

@@ -27,9 +27,9 @@ public class AdmissionControl {
     private static final int IDLE_REFRESHES_PER_COUNT = 4;
 
     private final AdmissionSettings settings;
-    private final OpenOrders openOrders;
+    private final OpenOrderCounter openOrders;
     private final TokenBucket minRate;
-    private final Refusals refusals;
+    private final AdmissionMonitor monitor;
     private final Clock clock;
     private final OpenOrderLimit limit;
     private final PlacementBulkhead bulkhead;
@@ -37,16 +37,16 @@ public class AdmissionControl {
 
     AdmissionControl(
             AdmissionSettings settings,
-            OpenOrders openOrders,
+            OpenOrderCounter openOrders,
             TokenBucket minRate,
-            Refusals refusals,
+            AdmissionMonitor monitor,
             Clock clock,
             MeterRegistry meters,
             @Value("${spring.datasource.hikari.maximum-pool-size}") int connections) {
         this.settings = settings;
         this.openOrders = openOrders;
         this.minRate = minRate;
-        this.refusals = refusals;
+        this.monitor = monitor;
         this.clock = clock;
         this.limit = new OpenOrderLimit(settings.maxOpenOrders());
         this.bulkhead = new PlacementBulkhead(connections, clock);
@@ -82,7 +82,7 @@ public class AdmissionControl {
     /// Keeps the last count while the database is down.
     @Scheduled(fixedDelayString = "500ms")
     synchronized void refresh() {
-        refusals.endIfQuiet();
+        monitor.endIfQuiet();
         if (limit.isFarAway() && idleRefreshes++ % IDLE_REFRESHES_PER_COUNT != 0) {
             return;
         }
@@ -107,7 +107,7 @@ public class AdmissionControl {
     }
 
     private OverloadException refusal(String cause) {
-        refusals.add(cause);
+        monitor.add(cause);
         return new OverloadException();
     }
 }

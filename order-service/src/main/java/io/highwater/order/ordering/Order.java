@@ -10,7 +10,6 @@ import io.highwater.contracts.orders.OrderReturned;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.contracts.orders.ReturnRejected;
 import io.highwater.contracts.orders.ReturnRequested;
-import io.highwater.order.ordering.Answer.Alternative;
 import io.highwater.order.ordering.OrderState.Confirmed;
 import io.highwater.order.ordering.OrderState.Pending;
 import io.highwater.order.ordering.OrderState.Rejected;
@@ -18,6 +17,7 @@ import io.highwater.order.ordering.OrderState.Returned;
 import io.highwater.order.ordering.OrderState.Returning;
 import io.highwater.order.ordering.OrderState.Sent;
 import io.highwater.order.ordering.OrderState.Shipped;
+import io.highwater.order.ordering.RequestResult.Alternative;
 import io.highwater.outbox.persistence.Aggregate;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.ElementCollection;
@@ -51,7 +51,7 @@ public class Order extends Aggregate<UUID> {
     private long totalCents;
 
     @Embedded
-    private StateColumns state;
+    private OrderStateColumns state;
 
     /// The customer's request to cancel; null when there was none.
     @Embedded
@@ -70,12 +70,12 @@ public class Order extends Aggregate<UUID> {
     @Fetch(FetchMode.SELECT)
     @CollectionTable(name = "order_history", joinColumns = @JoinColumn(name = "order_id"))
     @SQLOrder("seq")
-    private Set<Change> history;
+    private Set<StatusChange> history;
 
     /// For JPA.
     protected Order() {}
 
-    private Order(UUID id, String userId, List<Line> lines, Change first) {
+    private Order(UUID id, String userId, List<Line> lines, StatusChange first) {
         if (lines.isEmpty()) {
             throw new IllegalArgumentException("an order has at least one line");
         }
@@ -83,20 +83,20 @@ public class Order extends Aggregate<UUID> {
         this.userId = userId;
         this.lines = List.copyOf(lines);
         this.totalCents = lines.stream().mapToLong(Line::totalCents).reduce(0, Math::addExact);
-        this.state = StateColumns.of(new Pending());
+        this.state = OrderStateColumns.of(new Pending());
         this.history = new LinkedHashSet<>(List.of(first));
     }
 
     /// A new order, `PENDING` until its saga ends.
     public static Order place(UUID id, String userId, List<Line> lines, Instant now, UUID eventId) {
-        return new Order(id, userId, lines, new Change(OrderStatus.PENDING, now, eventId));
+        return new Order(id, userId, lines, new StatusChange(OrderStatus.PENDING, now, eventId));
     }
 
     // ---- what the sagas tell it
 
     public Transition confirm(Instant now, UUID eventId) {
         return switch (state()) {
-            case Pending _ -> become(new Confirmed(), now, eventId);
+            case Pending _ -> transitionTo(new Confirmed(), now, eventId);
             case Confirmed _, Sent _ -> repeated(OrderStatus.CONFIRMED);
             case Rejected _ -> refused(OrderStatus.CONFIRMED);
         };
@@ -104,7 +104,7 @@ public class Order extends Aggregate<UUID> {
 
     public Transition ship(String trackingNumber, Instant now, UUID eventId) {
         return switch (state()) {
-            case Confirmed _ -> become(new Shipped(trackingNumber), now, eventId);
+            case Confirmed _ -> transitionTo(new Shipped(trackingNumber), now, eventId);
             case Sent _ -> repeated(OrderStatus.SHIPPED);
             case Pending _, Rejected _ -> refused(OrderStatus.SHIPPED);
         };
@@ -112,7 +112,7 @@ public class Order extends Aggregate<UUID> {
 
     public Transition reject(String reason, String detail, Instant now, UUID eventId) {
         return switch (state()) {
-            case Pending _ -> become(new Rejected(reason, detail), now, eventId);
+            case Pending _ -> transitionTo(new Rejected(reason, detail), now, eventId);
             case Rejected _ -> repeated(OrderStatus.REJECTED);
             case Confirmed _, Sent _ -> refused(OrderStatus.REJECTED);
         };
@@ -120,7 +120,8 @@ public class Order extends Aggregate<UUID> {
 
     public Transition completeReturn(Instant now, UUID eventId) {
         return switch (state()) {
-            case Returning(var trackingNumber, var why) -> become(new Returned(trackingNumber, why), now, eventId);
+            case Returning(var trackingNumber, var why) ->
+                transitionTo(new Returned(trackingNumber, why), now, eventId);
             case Returned _ -> repeated(OrderStatus.RETURNED);
             case Pending _, Confirmed _, Rejected _, Shipped _, OrderState.ReturnRejected _ ->
                 refused(OrderStatus.RETURNED);
@@ -130,15 +131,15 @@ public class Order extends Aggregate<UUID> {
     public Transition rejectReturn(String reason, String detail, Instant now, UUID eventId) {
         return switch (state()) {
             case Returning(var trackingNumber, var _) ->
-                become(new OrderState.ReturnRejected(trackingNumber, reason, detail), now, eventId);
+                transitionTo(new OrderState.ReturnRejected(trackingNumber, reason, detail), now, eventId);
             case OrderState.ReturnRejected _ -> repeated(OrderStatus.RETURN_REJECTED);
             case Pending _, Confirmed _, Rejected _, Shipped _, Returned _ -> refused(OrderStatus.RETURN_REJECTED);
         };
     }
 
-    private Transition become(OrderState next, Instant now, UUID eventId) {
-        var change = new Change(next.status(), now, eventId);
-        state = StateColumns.of(next);
+    private Transition transitionTo(OrderState next, Instant now, UUID eventId) {
+        var change = new StatusChange(next.status(), now, eventId);
+        state = OrderStateColumns.of(next);
         history.add(change);
         return new Transition.Changed(change);
     }
@@ -154,42 +155,43 @@ public class Order extends Aggregate<UUID> {
     // ---- what its customer asks for
 
     /// Only a request: the saga may be past the point where it can compensate.
-    public Answer cancel(String reason, Instant now, UUID eventId) {
+    public RequestResult cancel(String reason, Instant now, UUID eventId) {
         return switch (state()) {
             case Pending _
             when cancellation == null -> {
                 cancellation = new Cancellation(reason, now, eventId);
-                yield new Answer.Accepted(this);
+                yield new RequestResult.Accepted(this);
             }
-            case Pending _ -> new Answer.Known(this);
-            case Rejected(var why, var _) when why.equals(Rejected.CANCELLED) -> new Answer.Known(this);
-            case Rejected _ -> no("the order was refused, nothing is left to cancel", Alternative.NONE);
-            case Confirmed _ -> no("the order is paid and about to be shipped", Alternative.RETURN_ONCE_SHIPPED);
-            case Shipped _ -> no("the order has left the warehouse", Alternative.RETURN);
-            case Returning _ -> no("the order is on its way back already", Alternative.NONE);
-            case Returned _ -> no("the order came back already", Alternative.NONE);
+            case Pending _ -> new RequestResult.Duplicate(this);
+            case Rejected(var why, var _) when why.equals(Rejected.CANCELLED) -> new RequestResult.Duplicate(this);
+            case Rejected _ -> refuseRequest("the order was refused, nothing is left to cancel", Alternative.NONE);
+            case Confirmed _ ->
+                refuseRequest("the order is paid and about to be shipped", Alternative.RETURN_ONCE_SHIPPED);
+            case Shipped _ -> refuseRequest("the order has left the warehouse", Alternative.RETURN);
+            case Returning _ -> refuseRequest("the order is on its way back already", Alternative.NONE);
+            case Returned _ -> refuseRequest("the order came back already", Alternative.NONE);
             case OrderState.ReturnRejected _ ->
-                no("the order has left the warehouse, and its return was rejected", Alternative.NONE);
+                refuseRequest("the order has left the warehouse, and its return was rejected", Alternative.NONE);
         };
     }
 
     /// Sends a shipped order back.
-    public Answer giveBack(String why, Instant now, UUID eventId) {
+    public RequestResult requestReturn(String why, Instant now, UUID eventId) {
         return switch (state()) {
             case Shipped(var trackingNumber) -> {
-                become(new Returning(trackingNumber, why), now, eventId);
-                yield new Answer.Accepted(this);
+                transitionTo(new Returning(trackingNumber, why), now, eventId);
+                yield new RequestResult.Accepted(this);
             }
-            case Returning _, Returned _ -> new Answer.Known(this);
-            case Pending _ -> no("the order is not shipped yet", Alternative.CANCEL);
-            case Confirmed _ -> no("the order is not shipped yet", Alternative.RETURN_ONCE_SHIPPED);
-            case Rejected _ -> no("nothing was sent or charged", Alternative.NONE);
-            case OrderState.ReturnRejected _ -> no("the return was rejected before", Alternative.NONE);
+            case Returning _, Returned _ -> new RequestResult.Duplicate(this);
+            case Pending _ -> refuseRequest("the order is not shipped yet", Alternative.CANCEL);
+            case Confirmed _ -> refuseRequest("the order is not shipped yet", Alternative.RETURN_ONCE_SHIPPED);
+            case Rejected _ -> refuseRequest("nothing was sent or charged", Alternative.NONE);
+            case OrderState.ReturnRejected _ -> refuseRequest("the return was rejected before", Alternative.NONE);
         };
     }
 
-    private Answer no(String why, Alternative alternative) {
-        return new Answer.Refused(state.status(), why, alternative);
+    private RequestResult refuseRequest(String why, Alternative alternative) {
+        return new RequestResult.Refused(state.status(), why, alternative);
     }
 
     // ---- what a restore has done to it
@@ -209,7 +211,7 @@ public class Order extends Aggregate<UUID> {
     void withdrawRejection() {
         if (state() instanceof Rejected) {
             history.remove(changeTo(OrderStatus.REJECTED));
-            state = StateColumns.of(new Pending());
+            state = OrderStateColumns.of(new Pending());
         }
     }
 
@@ -241,7 +243,7 @@ public class Order extends Aggregate<UUID> {
     }
 
     /// The changes so far, oldest first; never empty.
-    public List<Change> history() {
+    public List<StatusChange> history() {
         return List.copyOf(history);
     }
 
@@ -249,7 +251,7 @@ public class Order extends Aggregate<UUID> {
         return history().getFirst().at();
     }
 
-    public Change latestChange() {
+    public StatusChange latestChange() {
         return history().getLast();
     }
 
@@ -260,7 +262,7 @@ public class Order extends Aggregate<UUID> {
 
     // ---- what it announces
 
-    private Change changeTo(OrderStatus status) {
+    private StatusChange changeTo(OrderStatus status) {
         return history.stream()
                 .filter(change -> change.status() == status)
                 .findFirst()
@@ -268,7 +270,7 @@ public class Order extends Aggregate<UUID> {
     }
 
     /// The event that announces one of this order's changes.
-    public OrderEvent eventOf(Change change) {
+    public OrderEvent eventOf(StatusChange change) {
         return switch (change.status()) {
             case PENDING -> new OrderPlaced(id, userId, contractLines(), totalCents(), change.at());
             case CONFIRMED -> new OrderConfirmed(id, userId, totalCents(), change.at());

@@ -11,7 +11,7 @@ public enum OrderStatus {
     RETURN_REJECTED;
 
     /// True while a saga works on the order, so that it changes by itself.
-    public boolean isUnderWay() {
+    public boolean isInProgress() {
         return this == PENDING || this == CONFIRMED || this == RETURNING;
     }
 }

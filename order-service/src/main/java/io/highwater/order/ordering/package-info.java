@@ -1,5 +1,5 @@
 /// Orders: the rules ([io.highwater.order.ordering.Order]), the use cases
-/// ([io.highwater.order.ordering.PlaceOrder], [io.highwater.order.ordering.ChangeOrder]) and the ports they
+/// ([io.highwater.order.ordering.OrderService], [io.highwater.order.ordering.OrderCommandHandler]) and the ports they
 /// need. Adapters are the packages beneath.
 @NullMarked
 package io.highwater.order.ordering;

@@ -3,7 +3,7 @@ package io.highwater.order.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.highwater.order.ordering.ChangeOrder;
+import io.highwater.order.ordering.OrderCommandHandler;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -44,10 +44,10 @@ class AdmissionIT {
     private AdmissionControl admission;
 
     @Autowired
-    private OpenOrders openOrders;
+    private OpenOrderCounter openOrders;
 
     @Autowired
-    private ChangeOrder change;
+    private OrderCommandHandler commandHandler;
 
     @Autowired
     private JdbcClient jdbc;
@@ -104,8 +104,8 @@ class AdmissionIT {
     void anOrderThatEndsMakesRoomForOneAndCanBeReturned() {
         assertThat(order("third").getStatusCode()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
 
-        change.confirm(first);
-        change.ship(first);
+        commandHandler.confirm(first);
+        commandHandler.ship(first);
         admission.refresh();
 
         assertThat(order("third").getStatusCode()).isEqualTo(HttpStatus.CREATED);
@@ -163,7 +163,13 @@ class AdmissionIT {
         var meters = new SimpleMeterRegistry();
         var clock = Clock.offset(Clock.systemUTC(), later);
         var control = new AdmissionControl(
-                settings, openOrders, new TokenBucket(jdbc, settings), new Refusals(meters, clock), clock, meters, 8);
+                settings,
+                openOrders,
+                new TokenBucket(jdbc, settings),
+                new AdmissionMonitor(meters, clock),
+                clock,
+                meters,
+                8);
         control.refresh();
         return control;
     }

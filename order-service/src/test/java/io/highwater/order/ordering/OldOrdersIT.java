@@ -3,7 +3,7 @@ package io.highwater.order.ordering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.highwater.order.ordering.persistence.OldOrders;
+import io.highwater.order.ordering.persistence.OrderRetentionConfiguration;
 import io.highwater.outbox.UuidV7;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
@@ -26,13 +26,13 @@ class OldOrdersIT {
     private static final Clock NEXT_YEAR = Clock.offset(Clock.systemUTC(), YEAR.plusDays(1));
 
     @Autowired
-    private PlaceOrder placeOrder;
+    private OrderService orderService;
 
     @Autowired
-    private ChangeOrder changeOrder;
+    private OrderCommandHandler commandHandler;
 
     @Autowired
-    private Orders orders;
+    private OrderRepository orders;
 
     @Autowired
     private JdbcClient jdbc;
@@ -41,19 +41,19 @@ class OldOrdersIT {
     void oldOrdersAreDeletedWithAllTheirPartsIfTheShopWantsThat() {
         var open = UuidV7.next(Clock.systemUTC());
         var ended = UuidV7.next(Clock.systemUTC());
-        List.of(open, ended).forEach(id -> placeOrder.handle(id, "alice", List.of(new PlaceOrder.Item("book", 2))));
-        changeOrder.reject(ended, "OUT_OF_STOCK", "");
+        List.of(open, ended).forEach(id -> orderService.place(id, "alice", List.of(new OrderService.Item("book", 2))));
+        commandHandler.reject(ended, "OUT_OF_STOCK", "");
 
-        new OldOrders()
-                .orderExpiry(jdbc, NEXT_YEAR, new OldOrders.Settings(Duration.ZERO))
+        new OrderRetentionConfiguration()
+                .orderExpiry(jdbc, NEXT_YEAR, new OrderRetentionConfiguration.Settings(Duration.ZERO))
                 .run();
-        new OldOrders()
-                .orderExpiry(jdbc, Clock.systemUTC(), new OldOrders.Settings(YEAR))
+        new OrderRetentionConfiguration()
+                .orderExpiry(jdbc, Clock.systemUTC(), new OrderRetentionConfiguration.Settings(YEAR))
                 .run();
         assertThat(orders.findById(ended)).isPresent();
 
-        new OldOrders()
-                .orderExpiry(jdbc, NEXT_YEAR, new OldOrders.Settings(YEAR))
+        new OrderRetentionConfiguration()
+                .orderExpiry(jdbc, NEXT_YEAR, new OrderRetentionConfiguration.Settings(YEAR))
                 .run();
         assertThat(orders.findById(ended)).isEmpty();
         assertThat(orders.findById(open)).isPresent();
@@ -62,7 +62,7 @@ class OldOrdersIT {
     @Test
     void anOrderStaysAtLeastAsLongAsItsMessagesAreRecognised() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new OldOrders.Settings(Duration.ofDays(1)))
+                .isThrownBy(() -> new OrderRetentionConfiguration.Settings(Duration.ofDays(1)))
                 .withMessage("highwater.order.keep must be 0 or at least 14 days");
     }
 }

@@ -10,9 +10,9 @@ import io.highwater.contracts.orders.OrderRejected;
 import io.highwater.contracts.orders.OrderReturned;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.contracts.orders.ReturnRequested;
-import io.highwater.order.ordering.Answer.Accepted;
-import io.highwater.order.ordering.Answer.Alternative;
-import io.highwater.order.ordering.Answer.Known;
+import io.highwater.order.ordering.RequestResult.Accepted;
+import io.highwater.order.ordering.RequestResult.Alternative;
+import io.highwater.order.ordering.RequestResult.Duplicate;
 import io.highwater.order.ordering.Transition.Changed;
 import io.highwater.order.ordering.Transition.Refused;
 import io.highwater.order.ordering.Transition.Repeated;
@@ -50,7 +50,7 @@ class OrderTest {
     }
 
     private Order returning() {
-        assertThat(shipped().giveBack("too small", T2, E0)).isEqualTo(new Accepted(order));
+        assertThat(shipped().requestReturn("too small", T2, E0)).isEqualTo(new Accepted(order));
         return order;
     }
 
@@ -64,12 +64,12 @@ class OrderTest {
     @Test
     void aPendingOrderIsConfirmed() {
         assertThat(order.ship("HW1", T1, E1)).isInstanceOf(Refused.class);
-        assertThat(order.confirm(T1, E1)).isEqualTo(new Changed(new Change(OrderStatus.CONFIRMED, T1, E1)));
+        assertThat(order.confirm(T1, E1)).isEqualTo(new Changed(new StatusChange(OrderStatus.CONFIRMED, T1, E1)));
 
         assertThat(order.state()).isEqualTo(new OrderState.Confirmed());
         assertThat(order.eventOf(order.latestChange())).isEqualTo(new OrderConfirmed(id, "alice", 8997, T1));
         assertThat(order.reject("LATE", "", T2, E2)).isInstanceOf(Refused.class);
-        assertThat(order.confirm(T2, E2)).isEqualTo(new Repeated(new Change(OrderStatus.CONFIRMED, T1, E1)));
+        assertThat(order.confirm(T2, E2)).isEqualTo(new Repeated(new StatusChange(OrderStatus.CONFIRMED, T1, E1)));
     }
 
     @Test
@@ -77,8 +77,8 @@ class OrderTest {
         var shipped = shipped();
 
         assertThat(shipped.eventOf(shipped.latestChange())).isEqualTo(new OrderShipped(id, "alice", "HW1", T2));
-        assertThat(shipped.ship("HW2", T2, E0)).isEqualTo(new Repeated(new Change(OrderStatus.SHIPPED, T2, E2)));
-        assertThat(shipped.confirm(T2, E0)).isEqualTo(new Repeated(new Change(OrderStatus.CONFIRMED, T1, E1)));
+        assertThat(shipped.ship("HW2", T2, E0)).isEqualTo(new Repeated(new StatusChange(OrderStatus.SHIPPED, T2, E2)));
+        assertThat(shipped.confirm(T2, E0)).isEqualTo(new Repeated(new StatusChange(OrderStatus.CONFIRMED, T1, E1)));
         assertThat(shipped.reject("LATE", "", T2, E0)).isInstanceOf(Refused.class);
     }
 
@@ -89,7 +89,7 @@ class OrderTest {
         assertThat(rejected.eventOf(rejected.latestChange()))
                 .isEqualTo(new OrderRejected(id, "alice", "OUT_OF_STOCK", "no lamp", T1));
         assertThat(rejected.reject("OTHER", "", T2, E2))
-                .isEqualTo(new Repeated(new Change(OrderStatus.REJECTED, T1, E1)));
+                .isEqualTo(new Repeated(new StatusChange(OrderStatus.REJECTED, T1, E1)));
         assertThat(rejected.confirm(T2, E2)).isInstanceOf(Refused.class);
         assertThat(rejected.ship("HW1", T2, E2)).isInstanceOf(Refused.class);
     }
@@ -98,13 +98,14 @@ class OrderTest {
     void aShippedOrderIsReturned() {
         assertThat(confirmed().completeReturn(T2, E0)).isInstanceOf(Refused.class);
         assertThat(order.ship("HW1", T2, E2)).isInstanceOf(Changed.class);
-        assertThat(order.giveBack("too small", T2, E0)).isEqualTo(new Accepted(order));
+        assertThat(order.requestReturn("too small", T2, E0)).isEqualTo(new Accepted(order));
         assertThat(order.eventOf(order.latestChange())).isEqualTo(new ReturnRequested(id, "alice", "too small", T2));
 
         assertThat(order.completeReturn(T2, E1)).isInstanceOf(Changed.class);
 
         assertThat(order.eventOf(order.latestChange())).isEqualTo(new OrderReturned(id, "alice", 8997, T2));
-        assertThat(order.completeReturn(T1, E0)).isEqualTo(new Repeated(new Change(OrderStatus.RETURNED, T2, E1)));
+        assertThat(order.completeReturn(T1, E0))
+                .isEqualTo(new Repeated(new StatusChange(OrderStatus.RETURNED, T2, E1)));
         assertThat(order.rejectReturn("LATE", "", T2, E0)).isInstanceOf(Refused.class);
         // The saga may still ask for the answer that it missed.
         assertThat(order.eventOf(((Repeated) order.ship("HW2", T2, E0)).change()))
@@ -121,12 +122,12 @@ class OrderTest {
 
     @Test
     void aPendingOrderNotesTheWishToCancelOnce() {
-        assertThat(alternative(order.giveBack("", T2, E0))).isEqualTo(Alternative.CANCEL);
+        assertThat(alternative(order.requestReturn("", T2, E0))).isEqualTo(Alternative.CANCEL);
         assertThat(order.cancel("too slow", T1, E1)).isEqualTo(new Accepted(order));
 
         assertThat(order.eventOf(order.cancelled().orElseThrow()))
                 .isEqualTo(new CancellationRequested(id, "alice", "too slow", T1));
-        assertThat(order.cancel("", T2, E2)).isEqualTo(new Known(order));
+        assertThat(order.cancel("", T2, E2)).isEqualTo(new Duplicate(order));
     }
 
     @Test
@@ -134,19 +135,19 @@ class OrderTest {
         assertThat(alternative(confirmed().cancel("", T2, E0))).isEqualTo(Alternative.RETURN_ONCE_SHIPPED);
         assertThat(order.ship("HW1", T2, E2)).isInstanceOf(Changed.class);
         assertThat(alternative(order.cancel("", T2, E0))).isEqualTo(Alternative.RETURN);
-        assertThat(order.giveBack("", T2, E0)).isEqualTo(new Accepted(order));
+        assertThat(order.requestReturn("", T2, E0)).isEqualTo(new Accepted(order));
         assertThat(alternative(order.cancel("", T2, E0))).isEqualTo(Alternative.NONE);
-        assertThat(order.giveBack("", T2, E2)).isEqualTo(new Known(order));
+        assertThat(order.requestReturn("", T2, E2)).isEqualTo(new Duplicate(order));
     }
 
     @Test
     void nothingIsLeftToDoWithARejectedOrder() {
         assertThat(alternative(rejected().cancel("", T2, E0))).isEqualTo(Alternative.NONE);
-        assertThat(alternative(order.giveBack("", T2, E0))).isEqualTo(Alternative.NONE);
+        assertThat(alternative(order.requestReturn("", T2, E0))).isEqualTo(Alternative.NONE);
     }
 
-    private static Alternative alternative(Answer answer) {
-        return ((Answer.Refused) answer).alternative();
+    private static Alternative alternative(RequestResult result) {
+        return ((RequestResult.Refused) result).alternative();
     }
 
     @Test

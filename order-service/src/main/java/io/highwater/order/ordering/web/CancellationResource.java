@@ -36,7 +36,7 @@ record CancellationResource(Outcome outcome, String reason, Instant requestedAt,
             case CANCELLED -> "Nothing was charged or sent";
             case TOO_LATE ->
                 "The payment was taken before the request arrived; once the order is shipped it can be returned: "
-                        + Links.giveBack(order.id());
+                        + Links.requestReturn(order.id());
         };
     }
 }

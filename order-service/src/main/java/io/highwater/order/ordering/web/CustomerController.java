@@ -1,10 +1,10 @@
 package io.highwater.order.ordering.web;
 
-import io.highwater.order.ordering.Answer;
-import io.highwater.order.ordering.Answer.Alternative;
 import io.highwater.order.ordering.Order;
-import io.highwater.order.ordering.Orders;
-import io.highwater.order.ordering.PlaceOrder;
+import io.highwater.order.ordering.OrderRepository;
+import io.highwater.order.ordering.OrderService;
+import io.highwater.order.ordering.RequestResult;
+import io.highwater.order.ordering.RequestResult.Alternative;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Text;
 import io.highwater.outbox.web.Violation;
@@ -33,20 +33,21 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerController {
     private static final int MAX_REASON_CHARS = 500;
 
-    private final PlaceOrder placeOrder;
-    private final Orders orders;
+    private final OrderService orderService;
+    private final OrderRepository orders;
 
-    CustomerController(PlaceOrder placeOrder, Orders orders) {
+    CustomerController(OrderService orderService, OrderRepository orders) {
         this.orders = orders;
-        this.placeOrder = placeOrder;
+        this.orderService = orderService;
     }
 
     /// Body of both requests; it may be left out. Generated clients know it by the name of its schema.
     @Schema(name = "Wish")
-    record Wish(@Text(max = MAX_REASON_CHARS) @Nullable String reason) {
-        static String reasonOf(@Nullable Wish wish, Errors errors) {
+    record ReasonRequest(
+            @Text(max = MAX_REASON_CHARS) @Nullable String reason) {
+        static String reasonOf(@Nullable ReasonRequest request, Errors errors) {
             Violations.refuse(errors);
-            return wish == null || wish.reason() == null ? "" : wish.reason();
+            return request == null || request.reason() == null ? "" : request.reason();
         }
     }
 
@@ -54,9 +55,11 @@ class CustomerController {
     @PostMapping("/cancel")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> cancel(
-            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
+            @PathVariable UUID id,
+            @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
+            Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return answer(id, placeOrder.cancel(own(id), Wish.reasonOf(wish, errors)));
+            return respond(id, orderService.cancel(own(id), ReasonRequest.reasonOf(request, errors)));
         }
     }
 
@@ -64,9 +67,11 @@ class CustomerController {
     @PostMapping("/return")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> giveBack(
-            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Wish wish, Errors errors) {
+            @PathVariable UUID id,
+            @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
+            Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return answer(id, placeOrder.giveBack(own(id), Wish.reasonOf(wish, errors)));
+            return respond(id, orderService.requestReturn(own(id), ReasonRequest.reasonOf(request, errors)));
         }
     }
 
@@ -76,11 +81,11 @@ class CustomerController {
                 : OrderController.own(orders, id).id();
     }
 
-    private static ResponseEntity<OrderResource> answer(UUID id, Optional<Answer> answer) {
+    private static ResponseEntity<OrderResource> respond(UUID id, Optional<RequestResult> answer) {
         return switch (answer.orElseThrow(() -> OrderController.unknown(id))) {
-            case Answer.Accepted(Order order) -> accepted(order);
-            case Answer.Known(Order order) -> accepted(order);
-            case Answer.Refused(var status, var why, var alternative) ->
+            case RequestResult.Accepted(Order order) -> accepted(order);
+            case RequestResult.Duplicate(Order order) -> accepted(order);
+            case RequestResult.Refused(var status, var why, var alternative) ->
                 throw new RefusedRequestException(
                         HttpStatus.CONFLICT,
                         new Violation("status", "is %s: %s%s".formatted(status, why, remedy(id, alternative)), status));
@@ -95,8 +100,8 @@ class CustomerController {
         return switch (alternative) {
             case NONE -> "";
             case CANCEL -> "; cancel it instead: " + Links.cancel(order);
-            case RETURN -> "; send it back instead: " + Links.giveBack(order);
-            case RETURN_ONCE_SHIPPED -> "; once it is shipped, send it back: " + Links.giveBack(order);
+            case RETURN -> "; send it back instead: " + Links.requestReturn(order);
+            case RETURN_ONCE_SHIPPED -> "; once it is shipped, send it back: " + Links.requestReturn(order);
         };
     }
 }

@@ -10,7 +10,7 @@ final class Links {
         return "POST /orders/%s/cancel".formatted(order);
     }
 
-    static String giveBack(UUID order) {
+    static String requestReturn(UUID order) {
         return "POST /orders/%s/return".formatted(order);
     }
 }

@@ -1,12 +1,12 @@
 package io.highwater.order.ordering.web;
 
 import io.highwater.order.admission.AdmissionControl;
-import io.highwater.order.idempotency.IdempotencyKeys;
+import io.highwater.order.idempotency.IdempotencyKeyStore;
 import io.highwater.order.ordering.Order;
+import io.highwater.order.ordering.OrderRepository;
+import io.highwater.order.ordering.OrderService;
 import io.highwater.order.ordering.OrderStatus;
-import io.highwater.order.ordering.Orders;
-import io.highwater.order.ordering.PlaceOrder;
-import io.highwater.order.ordering.Placement;
+import io.highwater.order.ordering.PlacementResult;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.RefusedRequestException;
@@ -50,21 +50,21 @@ class OrderController {
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile(KEY_FORM);
     private static final String SHORT_ID_FORM = "^[0-9a-fA-F]{6}$";
 
-    private final PlaceOrder placeOrder;
+    private final OrderService orderService;
     private final AdmissionControl admission;
-    private final Orders orders;
-    private final IdempotencyKeys keys;
+    private final OrderRepository orders;
+    private final IdempotencyKeyStore keys;
     private final JsonMapper json;
     private final Clock clock;
 
     OrderController(
-            PlaceOrder placeOrder,
+            OrderService orderService,
             AdmissionControl admission,
-            Orders orders,
-            IdempotencyKeys keys,
+            OrderRepository orders,
+            IdempotencyKeyStore keys,
             JsonMapper json,
             Clock clock) {
-        this.placeOrder = placeOrder;
+        this.orderService = orderService;
         this.admission = admission;
         this.orders = orders;
         this.keys = keys;
@@ -100,9 +100,9 @@ class OrderController {
     private OrderResource place(PlaceOrderRequest.Purchase order) {
         var id = UuidV7.next(clock);
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return switch (placeOrder.handle(id, order.userId(), order.items())) {
-                case Placement.Placed(Order placed) -> OrderResource.of(placed);
-                case Placement.UnknownItems(var lines) ->
+            return switch (orderService.place(id, order.userId(), order.items())) {
+                case PlacementResult.Placed(Order placed) -> OrderResource.of(placed);
+                case PlacementResult.UnknownItems(var lines) ->
                     throw new RefusedRequestException(
                             HttpStatus.UNPROCESSABLE_CONTENT,
                             lines.stream()
@@ -128,7 +128,7 @@ class OrderController {
     }
 
     /// The order of another customer looks like one that does not exist.
-    static Order own(Orders orders, UUID id) {
+    static Order own(OrderRepository orders, UUID id) {
         return orders.findById(id)
                 .filter(order -> Caller.current().actsFor(order.userId()))
                 .orElseThrow(() -> unknown(id));

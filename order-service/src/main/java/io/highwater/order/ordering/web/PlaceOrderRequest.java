@@ -1,6 +1,6 @@
 package io.highwater.order.ordering.web;
 
-import io.highwater.order.ordering.PlaceOrder;
+import io.highwater.order.ordering.OrderService;
 import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.UserId;
 import jakarta.validation.Valid;
@@ -30,13 +30,13 @@ record PlaceOrderRequest(
         @SuppressWarnings("NullAway") // as Jackson reads {}
         private static final LineRequest EMPTY = new LineRequest(null, null);
 
-        PlaceOrder.Item item() {
-            return new PlaceOrder.Item(sku, quantity);
+        OrderService.Item item() {
+            return new OrderService.Item(sku, quantity);
         }
     }
 
     /// What is ordered. Its JSON is the fingerprint that is stored with an idempotency key.
-    record Purchase(String userId, List<PlaceOrder.Item> items) {}
+    record Purchase(String userId, List<OrderService.Item> items) {}
 
     /// A missing user or line is told what it must look like.
     PlaceOrderRequest {

@@ -1,7 +1,7 @@
 package io.highwater.order.ordering.web;
 
 import io.highwater.order.ordering.Order;
-import io.highwater.order.ordering.Orders;
+import io.highwater.order.ordering.OrderRepository;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Violation;
 import java.util.UUID;
@@ -18,10 +18,10 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /// more; a browser's `EventSource` then asks once more and hears `204 No Content`, which tells it to stop.
 @RestController
 class StreamController {
-    private final Orders orders;
-    private final OrderStreams streams;
+    private final OrderRepository orders;
+    private final OrderStreamRegistry streams;
 
-    StreamController(Orders orders, OrderStreams streams) {
+    StreamController(OrderRepository orders, OrderStreamRegistry streams) {
         this.orders = orders;
         this.streams = streams;
     }
@@ -32,7 +32,7 @@ class StreamController {
             @PathVariable UUID id, @RequestHeader(name = "Last-Event-ID", defaultValue = "") String lastEventId) {
         var order = OrderController.own(orders, id);
         int known = known(order, lastEventId);
-        if (known == order.history().size() && !order.state().status().isUnderWay()) {
+        if (known == order.history().size() && !order.state().status().isInProgress()) {
             return ResponseEntity.noContent().build();
         }
         if (streams.isFull()) {

@@ -3,6 +3,6 @@ package io.highwater.order.admission;
 import java.time.Instant;
 
 /// The orders of all instances that are neither shipped nor rejected.
-public interface OpenOrders {
+public interface OpenOrderCounter {
     long countPlacedSince(Instant time);
 }

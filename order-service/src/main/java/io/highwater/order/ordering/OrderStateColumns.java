@@ -14,21 +14,21 @@ import org.jspecify.annotations.Nullable;
 
 /// An order's state as columns; those that belong to other statuses are `null`.
 @Embeddable
-record StateColumns(
+record OrderStateColumns(
         @Enumerated(EnumType.STRING) OrderStatus status,
         @Nullable String reason,
         @Nullable String detail,
         @Nullable String trackingNumber) {
-    static StateColumns of(OrderState state) {
+    static OrderStateColumns of(OrderState state) {
         var status = state.status();
         return switch (state) {
-            case Pending _, Confirmed _ -> new StateColumns(status, null, null, null);
-            case Rejected(var reason, var detail) -> new StateColumns(status, reason, detail, null);
-            case Shipped(var tracking) -> new StateColumns(status, null, null, tracking);
-            case Returning(var tracking, var why) -> new StateColumns(status, null, why, tracking);
-            case Returned(var tracking, var why) -> new StateColumns(status, null, why, tracking);
+            case Pending _, Confirmed _ -> new OrderStateColumns(status, null, null, null);
+            case Rejected(var reason, var detail) -> new OrderStateColumns(status, reason, detail, null);
+            case Shipped(var tracking) -> new OrderStateColumns(status, null, null, tracking);
+            case Returning(var tracking, var why) -> new OrderStateColumns(status, null, why, tracking);
+            case Returned(var tracking, var why) -> new OrderStateColumns(status, null, why, tracking);
             case ReturnRejected(var tracking, var reason, var detail) ->
-                new StateColumns(status, reason, detail, tracking);
+                new OrderStateColumns(status, reason, detail, tracking);
         };
     }
 

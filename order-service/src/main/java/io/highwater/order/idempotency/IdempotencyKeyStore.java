@@ -8,7 +8,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Remembers the answers to requests that carried a key, in the transaction that did the work.
 @Component
-public class IdempotencyKeys {
+public class IdempotencyKeyStore {
     /// A row without a user is from an instance of an earlier release. Its fingerprint covers the user.
     private static final String FIND = """
         SELECT fingerprint, response FROM idempotency_key
@@ -24,7 +24,7 @@ public class IdempotencyKeys {
 
     private final JdbcClient jdbc;
 
-    IdempotencyKeys(JdbcClient jdbc) {
+    IdempotencyKeyStore(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -1,15 +1,15 @@
 package io.highwater.order.ordering;
 
 /// The answer to a customer's request to cancel or return an order.
-public sealed interface Answer {
+public sealed interface RequestResult {
     /// Noted; the saga is to be asked.
-    record Accepted(Order order) implements Answer {}
+    record Accepted(Order order) implements RequestResult {}
 
     /// Noted before; nothing is left to do.
-    record Known(Order order) implements Answer {}
+    record Duplicate(Order order) implements RequestResult {}
 
     /// Not possible in this status.
-    record Refused(OrderStatus status, String why, Alternative alternative) implements Answer {}
+    record Refused(OrderStatus status, String why, Alternative alternative) implements RequestResult {}
 
     /// What the customer can do instead.
     enum Alternative {

@@ -6,7 +6,7 @@ import io.highwater.contracts.orders.ConfirmOrder;
 import io.highwater.contracts.orders.RejectOrder;
 import io.highwater.contracts.orders.RejectReturn;
 import io.highwater.contracts.orders.ShipOrder;
-import io.highwater.order.ordering.ChangeOrder;
+import io.highwater.order.ordering.OrderCommandHandler;
 import io.highwater.outbox.consume.EveryDelivery;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -16,35 +16,35 @@ import org.springframework.stereotype.Component;
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "order-service", topics = Topics.ORDER_COMMANDS)
-class OrderCommands {
-    private final ChangeOrder change;
+class OrderCommandListener {
+    private final OrderCommandHandler commandHandler;
 
-    OrderCommands(ChangeOrder change) {
-        this.change = change;
+    OrderCommandListener(OrderCommandHandler commandHandler) {
+        this.commandHandler = commandHandler;
     }
 
     @KafkaHandler
     void on(ConfirmOrder command) {
-        change.confirm(command.orderId());
+        commandHandler.confirm(command.orderId());
     }
 
     @KafkaHandler
     void on(ShipOrder command) {
-        change.ship(command.orderId());
+        commandHandler.ship(command.orderId());
     }
 
     @KafkaHandler
     void on(RejectOrder command) {
-        change.reject(command.orderId(), command.reason(), command.detail());
+        commandHandler.reject(command.orderId(), command.reason(), command.detail());
     }
 
     @KafkaHandler
     void on(CompleteReturn command) {
-        change.completeReturn(command.orderId());
+        commandHandler.completeReturn(command.orderId());
     }
 
     @KafkaHandler
     void on(RejectReturn command) {
-        change.rejectReturn(command.orderId(), command.reason(), command.detail());
+        commandHandler.rejectReturn(command.orderId(), command.reason(), command.detail());
     }
 }

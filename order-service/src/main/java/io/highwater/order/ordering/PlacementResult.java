@@ -3,10 +3,10 @@ package io.highwater.order.ordering;
 import java.util.List;
 
 /// What came of placing an order.
-public sealed interface Placement {
+public sealed interface PlacementResult {
     /// Stored and announced.
-    record Placed(Order order) implements Placement {}
+    record Placed(Order order) implements PlacementResult {}
 
     /// Nothing was stored, because these lines (counted from 0) name items that are not sold here.
-    record UnknownItems(List<Integer> lines) implements Placement {}
+    record UnknownItems(List<Integer> lines) implements PlacementResult {}
 }

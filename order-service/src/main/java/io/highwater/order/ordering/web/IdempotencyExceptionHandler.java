@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 /// Idempotency keys' own problem; all others are the starter's.
 @RestControllerAdvice
 @Order(0)
-class KeyProblems {
+class IdempotencyExceptionHandler {
     @ExceptionHandler
     ProblemDetail reused(KeyReusedException e) {
         return Problems.of(

@@ -13,16 +13,16 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Use case: carries out what the sagas tell an order to do. Told again, it announces the same event again.
 @Component
-public class ChangeOrder {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeOrder.class);
+public class OrderCommandHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(OrderCommandHandler.class);
 
-    private final Orders orders;
-    private final Announcements announcements;
+    private final OrderRepository orders;
+    private final OrderEventPublisher events;
     private final Clock clock;
 
-    ChangeOrder(Orders orders, Announcements announcements, Clock clock) {
+    OrderCommandHandler(OrderRepository orders, OrderEventPublisher events, Clock clock) {
         this.orders = orders;
-        this.announcements = announcements;
+        this.events = events;
         this.clock = clock;
     }
 
@@ -57,18 +57,18 @@ public class ChangeOrder {
         var order =
                 orders.findForUpdate(id).orElseThrow(() -> new OrderChangeRefusedException("there is no order " + id));
         switch (command.apply(order)) {
-            case Transition.Changed(Change change) -> {
-                announce(order, change);
+            case Transition.Changed(StatusChange change) -> {
+                publish(order, change);
                 AfterCommit.run(() ->
                         LOG.atInfo().addKeyValue("status", change.status()).log("order is {}", change.status()));
             }
-            case Transition.Repeated(Change change) -> announce(order, change);
+            case Transition.Repeated(StatusChange change) -> publish(order, change);
             case Transition.Refused(String why) -> throw new OrderChangeRefusedException(why);
         }
     }
 
-    private void announce(Order order, Change change) {
-        announcements.announce(change.eventId(), order.eventOf(change));
+    private void publish(Order order, StatusChange change) {
+        events.publish(change.eventId(), order.eventOf(change));
     }
 
     /// An order that a restore has set back announces its change under the same id, so no customer hears of it twice.

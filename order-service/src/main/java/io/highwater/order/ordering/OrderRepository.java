@@ -12,7 +12,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The orders of the shop. Their ids are time-ordered.
-public interface Orders extends Repository<Order, UUID> {
+public interface OrderRepository extends Repository<Order, UUID> {
     Order save(Order order);
 
     Optional<Order> findById(UUID id);

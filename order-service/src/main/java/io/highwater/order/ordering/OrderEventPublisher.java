@@ -9,17 +9,17 @@ import org.springframework.stereotype.Component;
 
 /// Tells the world about orders, with the transaction that changes them.
 @Component
-class Announcements {
+class OrderEventPublisher {
     private final Outbox outbox;
 
-    Announcements(Outbox outbox) {
+    OrderEventPublisher(Outbox outbox) {
         this.outbox = outbox;
     }
 
     /// The order's id is the correlation id of everything that follows from it.
     ///
     /// @param id the same when the same is told again
-    void announce(UUID id, OrderEvent event) {
+    void publish(UUID id, OrderEvent event) {
         var order = event.orderId().toString();
         outbox.append(OutboxMessage.of(Topics.ORDERS_EVENTS, event.userId(), event)
                 .withId(id)

@@ -1,26 +1,26 @@
 package io.highwater.order.ordering.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.highwater.order.ordering.Change;
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderStatus;
+import io.highwater.order.ordering.StatusChange;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// One event of an order's stream: it reached a status. What belongs to the status comes with it.
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Progress(
+record OrderStatusEvent(
         UUID orderId,
         OrderStatus status,
         Instant at,
         @Nullable String reason,
         @Nullable String detail,
         @Nullable String trackingNumber) {
-    static Progress of(Order order, Change change) {
+    static OrderStatusEvent of(Order order, StatusChange change) {
         var resource = OrderResource.of(order);
         var isLatest = change.equals(order.latestChange());
-        return new Progress(
+        return new OrderStatusEvent(
                 order.id(),
                 change.status(),
                 change.at(),

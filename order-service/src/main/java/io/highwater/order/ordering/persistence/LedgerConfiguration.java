@@ -4,7 +4,7 @@ import io.highwater.ledger.LedgerType;
 import io.highwater.ledger.OrderEntry;
 import io.highwater.ledger.OrderRepair;
 import io.highwater.ledger.server.Ledger;
-import io.highwater.order.ordering.RepairOrder;
+import io.highwater.order.ordering.OrderRepairService;
 import io.highwater.outbox.housekeeping.Expiry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The orders, as `./highwater reconcile` reads and repairs them.
 @Configuration(proxyBeanMethods = false)
-class OrderLedgers {
+class LedgerConfiguration {
     private static final String ORDERS = """
         SELECT id AS key, id AS order_id, user_id, status, total_cents,
             cancel_event_id IS NOT NULL AS cancellation_requested,
@@ -22,7 +22,7 @@ class OrderLedgers {
         """;
 
     @Bean
-    Ledger<OrderEntry, OrderRepair> orderLedger(JdbcClient jdbc, Expiry orderExpiry, RepairOrder repairs) {
+    Ledger<OrderEntry, OrderRepair> orderLedger(JdbcClient jdbc, Expiry orderExpiry, OrderRepairService repairs) {
         return new Ledger<>(
                 LedgerType.ORDERS,
                 selection -> selection.read(jdbc, ORDERS, "uuid", OrderEntry.class),

@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// Use case of a reconciliation: an order takes the events that a restore has lost. They are in the log, so nothing is
 /// announced, and no customer is notified again.
 @Component
-public class RepairOrder {
+public class OrderRepairService {
     /// A heal or a redrive can change their order in the log.
     private static final List<Class<? extends OrderEvent>> SEQUENCE = List.of(
             CancellationRequested.class,
@@ -32,9 +32,9 @@ public class RepairOrder {
             OrderReturned.class,
             ReturnRejected.class);
 
-    private final Orders orders;
+    private final OrderRepository orders;
 
-    RepairOrder(Orders orders) {
+    OrderRepairService(OrderRepository orders) {
         this.orders = orders;
     }
 
@@ -79,7 +79,8 @@ public class RepairOrder {
                 yield isChange(order.confirm(it.confirmedAt(), id));
             }
             case OrderShipped it -> isChange(order.ship(it.trackingNumber(), it.shippedAt(), id));
-            case ReturnRequested it -> order.giveBack(it.reason(), it.requestedAt(), id) instanceof Answer.Accepted;
+            case ReturnRequested it ->
+                order.requestReturn(it.reason(), it.requestedAt(), id) instanceof RequestResult.Accepted;
             case OrderReturned it -> isChange(order.completeReturn(it.returnedAt(), id));
             case ReturnRejected it -> isChange(order.rejectReturn(it.reason(), it.detail(), it.rejectedAt(), id));
         };

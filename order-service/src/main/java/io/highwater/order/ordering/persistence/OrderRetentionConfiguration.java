@@ -13,8 +13,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Has the hourly clean-up delete orders that were placed long ago and have ended, if the shop wants that.
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(OldOrders.Settings.class)
-public class OldOrders {
+@EnableConfigurationProperties(OrderRetentionConfiguration.Settings.class)
+public class OrderRetentionConfiguration {
     private static final String DELETE_SOME = """
         WITH old AS MATERIALIZED (
             SELECT id FROM orders WHERE id < :firstKept AND status NOT IN ('PENDING', 'CONFIRMED', 'RETURNING')

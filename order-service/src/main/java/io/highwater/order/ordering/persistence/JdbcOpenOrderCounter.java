@@ -1,6 +1,6 @@
 package io.highwater.order.ordering.persistence;
 
-import io.highwater.order.admission.OpenOrders;
+import io.highwater.order.admission.OpenOrderCounter;
 import io.highwater.outbox.UuidV7;
 import java.time.Instant;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -8,10 +8,10 @@ import org.springframework.stereotype.Component;
 
 /// Reads two ranges of the index `orders_in_status`, because ids begin with the time.
 @Component
-class JdbcOpenOrders implements OpenOrders {
+class JdbcOpenOrderCounter implements OpenOrderCounter {
     private final JdbcClient jdbc;
 
-    JdbcOpenOrders(JdbcClient jdbc) {
+    JdbcOpenOrderCounter(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 ///
 /// @param eventId id of the event that announced it
 @Embeddable
-public record Change(
+public record StatusChange(
         @Column(nullable = false) @Enumerated(EnumType.STRING)
         OrderStatus status,
 

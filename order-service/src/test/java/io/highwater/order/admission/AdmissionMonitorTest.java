@@ -11,24 +11,24 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @ExtendWith(OutputCaptureExtension.class)
-class RefusalsTest {
+class AdmissionMonitorTest {
     private Instant now = Instant.EPOCH;
-    private final Refusals refusals = new Refusals(new SimpleMeterRegistry(), () -> now);
+    private final AdmissionMonitor monitor = new AdmissionMonitor(new SimpleMeterRegistry(), () -> now);
 
     @Test
     void anOverloadIsToldOnceAndEndsAfterAQuietPeriod(CapturedOutput log) {
         for (int i = 0; i < 3; i++) {
-            refusals.add("too many");
-            now = now.plus(Refusals.QUIET_PERIOD).minusMillis(1);
-            refusals.endIfQuiet();
+            monitor.add("too many");
+            now = now.plus(AdmissionMonitor.QUIET_PERIOD).minusMillis(1);
+            monitor.endIfQuiet();
         }
-        assertThat(refusals.health().getStatus().getCode()).isEqualTo("REFUSING");
+        assertThat(monitor.health().getStatus().getCode()).isEqualTo("REFUSING");
 
         now = now.plusMillis(1);
-        refusals.endIfQuiet();
-        refusals.endIfQuiet();
+        monitor.endIfQuiet();
+        monitor.endIfQuiet();
 
-        assertThat(refusals.health().getStatus()).isEqualTo(Status.UP);
+        assertThat(monitor.health().getStatus()).isEqualTo(Status.UP);
         assertThat(log)
                 .containsOnlyOnce("begins to refuse")
                 .containsOnlyOnce("again")

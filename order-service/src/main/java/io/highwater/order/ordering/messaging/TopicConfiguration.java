@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Configuration;
 
 /// Where this service speaks.
 @Configuration(proxyBeanMethods = false)
-class OrderTopics {
+class TopicConfiguration {
     @Bean
     NewTopic ordersEvents(TopicSettings topics) {
         return topics.topic(Topics.ORDERS_EVENTS);

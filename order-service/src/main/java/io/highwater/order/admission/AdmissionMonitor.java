@@ -16,11 +16,11 @@ import org.springframework.stereotype.Component;
 ///
 /// Thread-safety: any thread.
 @Component("admissionHealthIndicator")
-class Refusals implements HealthIndicator {
+class AdmissionMonitor implements HealthIndicator {
     /// During an overload, taken and refused orders alternate. It has ended after so long without a refusal.
     static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionMonitor.class);
 
     private final Counter total;
     private final InstantSource clock;
@@ -28,7 +28,7 @@ class Refusals implements HealthIndicator {
     private Instant latest = Instant.MIN;
     private String cause = "";
 
-    Refusals(MeterRegistry meters, InstantSource clock) {
+    AdmissionMonitor(MeterRegistry meters, InstantSource clock) {
         this.total = Counter.builder("order.admission.refused")
                 .description("new orders that were answered with 503 because of overload")
                 .register(meters);

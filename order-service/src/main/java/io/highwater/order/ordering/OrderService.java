@@ -16,40 +16,40 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Places, cancels and returns orders for customers. Each change is stored with its event in one transaction.
 @Service
-public class PlaceOrder {
-    private static final Logger LOG = LoggerFactory.getLogger(PlaceOrder.class);
+public class OrderService {
+    private static final Logger LOG = LoggerFactory.getLogger(OrderService.class);
 
-    private final Orders orders;
-    private final PriceList prices;
-    private final Announcements announcements;
+    private final OrderRepository orders;
+    private final PriceRepository prices;
+    private final OrderEventPublisher events;
     private final Clock clock;
 
-    PlaceOrder(Orders orders, PriceList prices, Announcements announcements, Clock clock) {
+    OrderService(OrderRepository orders, PriceRepository prices, OrderEventPublisher events, Clock clock) {
         this.orders = orders;
         this.prices = prices;
-        this.announcements = announcements;
+        this.events = events;
         this.clock = clock;
     }
 
     @Transactional
-    public Placement handle(UUID id, String userId, List<Item> items) {
+    public PlacementResult place(UUID id, String userId, List<Item> items) {
         var known = prices.unitPricesCents(items.stream().map(Item::sku).toList());
         var unknown = IntStream.range(0, items.size())
                 .filter(i -> !known.containsKey(items.get(i).sku()))
                 .boxed()
                 .toList();
         if (!unknown.isEmpty()) {
-            return new Placement.UnknownItems(unknown);
+            return new PlacementResult.UnknownItems(unknown);
         }
         var lines = items.stream()
                 .map(item -> new Line(item.sku(), item.quantity(), known.getOrDefault(item.sku(), 0L)))
                 .toList();
         var order = Order.place(id, userId, lines, clock.instant(), UuidV7.next(clock));
         orders.save(order);
-        announcements.announce(order.latestChange().eventId(), order.eventOf(order.latestChange()));
+        events.publish(order.latestChange().eventId(), order.eventOf(order.latestChange()));
         AfterCommit.run(() ->
-                LOG.info("{} orders {} for {}", userId, inWords(items), BigDecimal.valueOf(order.totalCents(), 2)));
-        return new Placement.Placed(order);
+                LOG.info("{} orders {} for {}", userId, describe(items), BigDecimal.valueOf(order.totalCents(), 2)));
+        return new PlacementResult.Placed(order);
     }
 
     /// Asks the order's saga to compensate.
@@ -57,15 +57,15 @@ public class PlaceOrder {
     /// @param reason in the customer's words; may be empty
     /// @return empty when there is no such order
     @Transactional
-    public Optional<Answer> cancel(UUID id, String reason) {
+    public Optional<RequestResult> cancel(UUID id, String reason) {
         return orders.findForUpdate(id).map(order -> {
-            var answer = order.cancel(reason, clock.instant(), UuidV7.next(clock));
-            if (answer instanceof Answer.Accepted) {
+            var result = order.cancel(reason, clock.instant(), UuidV7.next(clock));
+            if (result instanceof RequestResult.Accepted) {
                 var request = order.cancelled().orElseThrow();
-                announcements.announce(request.eventId(), order.eventOf(request));
+                events.publish(request.eventId(), order.eventOf(request));
                 AfterCommit.run(() -> LOG.info("{} asks to cancel the order", order.userId()));
             }
-            return answer;
+            return result;
         });
     }
 
@@ -74,19 +74,19 @@ public class PlaceOrder {
     /// @param why in the customer's words; may be empty
     /// @return empty when there is no such order
     @Transactional
-    public Optional<Answer> giveBack(UUID id, String why) {
+    public Optional<RequestResult> requestReturn(UUID id, String why) {
         return orders.findForUpdate(id).map(order -> {
-            var answer = order.giveBack(why, clock.instant(), UuidV7.next(clock));
-            if (answer instanceof Answer.Accepted) {
+            var result = order.requestReturn(why, clock.instant(), UuidV7.next(clock));
+            if (result instanceof RequestResult.Accepted) {
                 var change = order.latestChange();
-                announcements.announce(change.eventId(), order.eventOf(change));
+                events.publish(change.eventId(), order.eventOf(change));
                 AfterCommit.run(() -> LOG.info("{} asks to return the order", order.userId()));
             }
-            return answer;
+            return result;
         });
     }
 
-    private static String inWords(List<Item> items) {
+    private static String describe(List<Item> items) {
         return items.stream().map(item -> item.quantity() + " " + item.sku()).collect(Collectors.joining(", "));
     }
 

@@ -1,6 +1,6 @@
 package io.highwater.order.ordering.persistence;
 
-import io.highwater.order.ordering.PriceList;
+import io.highwater.order.ordering.PriceRepository;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,10 +9,10 @@ import org.springframework.stereotype.Repository;
 
 /// The table `price`.
 @Repository
-class JdbcPriceList implements PriceList {
+class JdbcPriceRepository implements PriceRepository {
     private final JdbcClient jdbc;
 
-    JdbcPriceList(JdbcClient jdbc) {
+    JdbcPriceRepository(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -3,7 +3,7 @@ package io.highwater.order.ordering.web;
 import static java.util.stream.Collectors.toMap;
 
 import io.highwater.order.ordering.Order;
-import io.highwater.order.ordering.Orders;
+import io.highwater.order.ordering.OrderRepository;
 import io.highwater.outbox.outage.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /// The streams that customers have open. Any instance may change an order, so the database is asked: once for all
 /// streams, several times a second while there are some.
 @Component
-class OrderStreams {
+class OrderStreamRegistry {
     /// Half of the connections that the server takes.
     private static final int MAX_STREAMS = 100;
     /// Then the client connects again and goes on where it was.
@@ -28,10 +28,10 @@ class OrderStreams {
     /// Without a word, a client that left is not noticed.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Set<Stream> streams = ConcurrentHashMap.newKeySet();
 
-    OrderStreams(Orders orders) {
+    OrderStreamRegistry(OrderRepository orders) {
         this.orders = orders;
     }
 
@@ -54,7 +54,7 @@ class OrderStreams {
     }
 
     @Scheduled(fixedDelayString = "${highwater.order.stream-interval:200ms}")
-    void look() {
+    void poll() {
         if (streams.isEmpty()) {
             return;
         }
@@ -72,7 +72,7 @@ class OrderStreams {
 
     private void update(Stream stream, Order order) {
         try {
-            if (!stream.tell(order)) {
+            if (!stream.send(order)) {
                 streams.remove(stream);
             }
         } catch (IOException | IllegalStateException e) {
@@ -101,16 +101,16 @@ class OrderStreams {
         }
 
         /// Tells what is new; false when it was the end.
-        synchronized boolean tell(Order current) throws IOException {
+        synchronized boolean send(Order current) throws IOException {
             while (told < current.history().size()) {
                 var change = current.history().get(told);
                 emitter.send(SseEmitter.event()
                         .id(String.valueOf(told + 1))
-                        .data(Progress.of(current, change), MediaType.APPLICATION_JSON));
+                        .data(OrderStatusEvent.of(current, change), MediaType.APPLICATION_JSON));
                 told++;
                 lastWordNs = System.nanoTime();
             }
-            if (!current.state().status().isUnderWay()) {
+            if (!current.state().status().isInProgress()) {
                 emitter.complete();
                 return false;
             }

@@ -13,8 +13,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Has the hourly clean-up delete old idempotency keys. A client that repeats a request after that means a new one.
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(OldKeys.Settings.class)
-class OldKeys {
+@EnableConfigurationProperties(KeyRetentionConfiguration.Settings.class)
+class KeyRetentionConfiguration {
     private static final String DELETE_SOME = """
         DELETE FROM idempotency_key WHERE ctid = ANY (ARRAY(
             SELECT ctid FROM idempotency_key WHERE created_at < :before
