@@ -63,14 +63,14 @@ public class Reservation extends Aggregate<UUID> {
         this.changedAt = now;
     }
 
-    void become(State next, Instant now) {
+    void transitionTo(State next, Instant now) {
         state = next;
         changedAt = now;
     }
 
     void copy(Reservation other) {
         quantities = new HashMap<>(other.quantities);
-        become(other.state, other.changedAt);
+        transitionTo(other.state, other.changedAt);
     }
 
     /// Its pieces of an item if it is in that state, else 0.

@@ -11,8 +11,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/// The stock of one item, in pieces. Changed only when read by [Warehouse#findForUpdate]; the database refuses what
-/// does not add up.
+/// The stock of one item, in pieces. Changed only when read by [StockRepository#findForUpdate]; the database refuses
+/// what does not add up.
 @Entity
 @Table(name = "item")
 public class Stock extends Aggregate<String> {
@@ -77,7 +77,7 @@ public class Stock extends Aggregate<String> {
     }
 
     /// Puts pieces that had left back on the shelf.
-    void takeBack(int quantity) {
+    void restock(int quantity) {
         onHand += quantity;
         shipped -= quantity;
     }

@@ -1,11 +1,11 @@
 package io.highwater.inventory.stock.web;
 
-import io.highwater.inventory.stock.CountStock;
-import io.highwater.inventory.stock.CountStock.Counted;
 import io.highwater.inventory.stock.Reservation;
-import io.highwater.inventory.stock.Reservations;
+import io.highwater.inventory.stock.ReservationRepository;
 import io.highwater.inventory.stock.Stock;
-import io.highwater.inventory.stock.Warehouse;
+import io.highwater.inventory.stock.StockCountService;
+import io.highwater.inventory.stock.StockCountService.Result;
+import io.highwater.inventory.stock.StockRepository;
 import io.highwater.outbox.web.Between;
 import io.highwater.outbox.web.EntityTags;
 import io.highwater.outbox.web.RefusedRequestException;
@@ -38,14 +38,14 @@ class StockController {
     private static final String SKU_OR_NONE = "^[A-Za-z0-9._-]{0,64}$";
     private static final String NO_SKU = "must be 1 to 64 letters, digits or . _ -";
 
-    private final Warehouse warehouse;
-    private final Reservations reservations;
-    private final CountStock countStock;
+    private final StockRepository stocks;
+    private final ReservationRepository reservations;
+    private final StockCountService stockCounts;
 
-    StockController(Warehouse warehouse, Reservations reservations, CountStock countStock) {
-        this.warehouse = warehouse;
+    StockController(StockRepository stocks, ReservationRepository reservations, StockCountService stockCounts) {
+        this.stocks = stocks;
         this.reservations = reservations;
-        this.countStock = countStock;
+        this.stockCounts = stockCounts;
     }
 
     /// All items up to the limit; a `Link` header leads to the next page.
@@ -54,7 +54,7 @@ class StockController {
             @RequestParam(name = "after", defaultValue = "") @Pattern(regexp = SKU_OR_NONE, message = NO_SKU)
                     String sku,
             @RequestParam(defaultValue = "" + MAX_PAGE) @Between(min = 1, max = MAX_PAGE) int limit) {
-        var page = warehouse.findBySkuGreaterThanOrderBySku(sku, Limit.of(limit));
+        var page = stocks.findBySkuGreaterThanOrderBySku(sku, Limit.of(limit));
         var answer = ResponseEntity.ok();
         if (page.size() == limit) {
             answer.header(
@@ -67,8 +67,7 @@ class StockController {
 
     @GetMapping("/stock/{sku}")
     ResponseEntity<StockResource> find(@PathVariable @Pattern(regexp = SKU, message = NO_SKU) String sku) {
-        return warehouse
-                .findById(sku)
+        return stocks.findById(sku)
                 .map(StockController::answer)
                 .orElseThrow(() ->
                         new RefusedRequestException(HttpStatus.NOT_FOUND, new Violation("sku", "is not known", sku)));
@@ -80,10 +79,10 @@ class StockController {
             @PathVariable @Pattern(regexp = SKU, message = NO_SKU) String sku,
             @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
         int onHand = request.onHand();
-        return switch (countStock.handle(sku, onHand, stock -> EntityTags.allow(ifMatch, version(stock)))) {
-            case Counted.Stored(Stock stock) -> answer(stock);
-            case Counted.Changed() -> throw EntityTags.refusal(ifMatch);
-            case Counted.BelowReserved(int reserved) ->
+        return switch (stockCounts.count(sku, onHand, stock -> EntityTags.allow(ifMatch, version(stock)))) {
+            case Result.Stored(Stock stock) -> answer(stock);
+            case Result.Changed() -> throw EntityTags.refusal(ifMatch);
+            case Result.BelowReserved(int reserved) ->
                 throw new RefusedRequestException(
                         HttpStatus.CONFLICT,
                         new Violation(

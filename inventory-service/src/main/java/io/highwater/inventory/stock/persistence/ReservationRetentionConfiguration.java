@@ -14,8 +14,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Has the hourly clean-up delete reservations that ended long ago, if the shop wants that. The stock stays as it is.
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(OldReservations.Settings.class)
-public class OldReservations {
+@EnableConfigurationProperties(ReservationRetentionConfiguration.Settings.class)
+public class ReservationRetentionConfiguration {
     private static final String DELETE_SOME = """
         WITH old AS MATERIALIZED (
             SELECT saga_id FROM reservation

@@ -7,16 +7,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The items an order names, as they lie there. Decides whether there is enough: of all, or nothing is set aside.
-public final class Shelf {
+public final class StockAvailability {
     private final Map<String, Stock> items;
 
-    public Shelf(List<Stock> items) {
+    public StockAvailability(List<Stock> items) {
         this.items = items.stream().collect(Collectors.toUnmodifiableMap(Stock::sku, Function.identity()));
     }
 
     /// The first item there is too little of; empty when the demand can be met.
-    public Optional<Shortage> shortageFor(Demand demand) {
-        return demand.quantities().entrySet().stream()
+    public Optional<Shortage> shortageFor(ReservationRequest request) {
+        return request.quantities().entrySet().stream()
                 .map(wanted -> new Shortage(wanted.getKey(), wanted.getValue(), available(wanted.getKey())))
                 .filter(wanted -> wanted.requested() > wanted.available())
                 .findFirst();

@@ -12,7 +12,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The stock of all items.
-public interface Warehouse extends Repository<Stock, String> {
+public interface StockRepository extends Repository<Stock, String> {
     Optional<Stock> findById(String sku);
 
     /// Items in the order of their names, behind `after`; from the first one on when it is empty.
@@ -20,7 +20,7 @@ public interface Warehouse extends Repository<Stock, String> {
 
     /// Reads items for changing: no other transaction changes them until this one ends. Unknown ones are left out.
     /// They are locked in the order of their names. Against deadlocks, a transaction's first call names all that it
-    /// will change, as `ReserveOrders.lock` does for a batch.
+    /// will change, as `ReservationService.lock` does for a batch.
     @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT s FROM Stock s WHERE s.sku IN :skus ORDER BY s.sku")

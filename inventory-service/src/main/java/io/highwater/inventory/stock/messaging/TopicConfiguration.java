@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Configuration;
 
 /// Where this service speaks.
 @Configuration(proxyBeanMethods = false)
-class StockTopics {
+class TopicConfiguration {
     @Bean
     NewTopic inventoryEvents(TopicSettings topics) {
         return topics.topic(Topics.INVENTORY_EVENTS);

@@ -29,29 +29,29 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Use cases of an order's sagas: set stock aside, give it back, let it go, take it back.
 @Component
-public class ReserveOrders {
+public class ReservationService {
     // The names of the steps in `saga_step`.
     static final String RESERVE = "reserve";
     static final String RELEASE = "release";
     static final String RETURN = "return";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReserveOrders.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReservationService.class);
 
-    private final Warehouse warehouse;
-    private final Reservations reservations;
+    private final StockRepository stocks;
+    private final ReservationRepository reservations;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final Expiry expiry;
     private final Clock clock;
 
-    ReserveOrders(
-            Warehouse warehouse,
-            Reservations reservations,
+    ReservationService(
+            StockRepository stocks,
+            ReservationRepository reservations,
             SagaSteps steps,
             Outbox outbox,
             Expiry reservationExpiry,
             Clock clock) {
-        this.warehouse = warehouse;
+        this.stocks = stocks;
         this.reservations = reservations;
         this.steps = steps;
         this.outbox = outbox;
@@ -70,33 +70,33 @@ public class ReserveOrders {
         for (var reservation : reservations.findByOrderIdInOrderByOrderId(reserved)) {
             skus.addAll(reservation.quantities().keySet());
         }
-        warehouse.findForUpdate(skus);
+        stocks.findForUpdate(skus);
     }
 
     /// All of the demand, or nothing; nothing either when it was released before it arrived.
     @Transactional
-    public void reserve(UUID sagaId, UUID orderId, Demand demand) {
-        steps.executeOnce(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, demand));
+    public void reserve(UUID sagaId, UUID orderId, ReservationRequest request) {
+        steps.executeOnce(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, request));
     }
 
-    private InventoryReply reserveOnce(UUID sagaId, UUID orderId, Demand demand) {
+    private InventoryReply reserveOnce(UUID sagaId, UUID orderId, ReservationRequest request) {
         if (reservations.findById(sagaId).isPresent()) {
             AfterCommit.run(() -> LOG.atInfo().log("reservation was cancelled before it arrived"));
-            var first = demand.quantities().entrySet().iterator().next();
+            var first = request.quantities().entrySet().iterator().next();
             return new StockRejected(sagaId, orderId, first.getKey(), first.getValue(), 0);
         }
-        var items = warehouse.findForUpdate(demand.quantities().keySet());
-        var shortage = new Shelf(items).shortageFor(demand);
+        var items = stocks.findForUpdate(request.quantities().keySet());
+        var shortage = new StockAvailability(items).shortageFor(request);
         if (shortage.isPresent()) {
             return reject(sagaId, orderId, shortage.get());
         }
-        change(items, demand.quantities(), Stock::reserve);
-        add(sagaId, orderId, State.RESERVED, demand.quantities());
-        tell("reserved", demand.quantities());
+        change(items, request.quantities(), Stock::reserve);
+        add(sagaId, orderId, State.RESERVED, request.quantities());
+        logAfterCommit("reserved", request.quantities());
         return new StockReserved(sagaId, orderId);
     }
 
-    private InventoryReply reject(UUID sagaId, UUID orderId, Shelf.Shortage shortage) {
+    private InventoryReply reject(UUID sagaId, UUID orderId, StockAvailability.Shortage shortage) {
         add(sagaId, orderId, State.REJECTED, Map.of());
         AfterCommit.run(() -> LOG.atInfo()
                 .addKeyValue("sku", shortage.sku())
@@ -121,16 +121,16 @@ public class ReserveOrders {
         if (reservation.isEmpty()) {
             add(sagaId, orderId, State.RELEASED, Map.of());
         } else {
-            giveBack(reservation.get());
+            releaseItems(reservation.get());
         }
         return new StockReleased(sagaId, orderId);
     }
 
-    private void giveBack(Reservation reservation) {
+    private void releaseItems(Reservation reservation) {
         switch (reservation.state()) {
             case RESERVED -> {
                 change(reservation, State.RELEASED, Stock::release);
-                tell("released", reservation.quantities());
+                logAfterCommit("released", reservation.quantities());
             }
             case REJECTED, RELEASED -> LOG.atDebug().log("nothing to release");
             case SHIPPED, RETURNED ->
@@ -147,36 +147,36 @@ public class ReserveOrders {
         // The clean-up deletes none that holds stock.
         var state = reservation.map(Reservation::state).orElse(State.SHIPPED);
         switch (state) {
-            case RESERVED -> letGo(reservation.orElseThrow());
+            case RESERVED -> shipItems(reservation.orElseThrow());
             case SHIPPED, RETURNED -> LOG.atDebug().log("the stock has left already");
             case REJECTED, RELEASED -> LOG.atWarn().log("an order was shipped for which nothing is reserved");
         }
     }
 
-    private void letGo(Reservation reservation) {
+    private void shipItems(Reservation reservation) {
         change(reservation, State.SHIPPED, Stock::ship);
-        tell("shipped", reservation.quantities());
+        logAfterCommit("shipped", reservation.quantities());
     }
 
     /// The customer sent the order back: it can be sold again.
     ///
     /// @throws EarlyMessageException when the reservation is not here
     @Transactional
-    public void takeBack(UUID sagaId, UUID orderId) {
-        steps.executeOnce(sagaId, RETURN, InventoryReply.class, () -> takeBackOnce(sagaId, orderId));
+    public void restock(UUID sagaId, UUID orderId) {
+        steps.executeOnce(sagaId, RETURN, InventoryReply.class, () -> restockOnce(sagaId, orderId));
     }
 
-    private InventoryReply takeBackOnce(UUID sagaId, UUID orderId) {
+    private InventoryReply restockOnce(UUID sagaId, UUID orderId) {
         var reservation = findUnlessDeleted(orderId)
                 .orElseThrow(() -> new IllegalStateException(
                         "the reservation of order %s was deleted after %s days: count its items, and skip the step"
                                 .formatted(orderId, expiry.keep().toDays())));
         switch (reservation.state()) {
-            case SHIPPED -> putBack(reservation);
+            case SHIPPED -> restockItems(reservation);
             // Commands and events travel on different topics: the news that it was shipped is still under way.
             case RESERVED -> {
-                letGo(reservation);
-                putBack(reservation);
+                shipItems(reservation);
+                restockItems(reservation);
             }
             case RETURNED -> LOG.atDebug().log("the stock is back already");
             case REJECTED, RELEASED ->
@@ -195,9 +195,9 @@ public class ReserveOrders {
         return reservation;
     }
 
-    private void putBack(Reservation reservation) {
-        change(reservation, State.RETURNED, Stock::takeBack);
-        tell("took back", reservation.quantities());
+    private void restockItems(Reservation reservation) {
+        change(reservation, State.RETURNED, Stock::restock);
+        logAfterCommit("took back", reservation.quantities());
     }
 
     private void add(UUID sagaId, UUID orderId, State state, Map<String, Integer> quantities) {
@@ -206,8 +206,8 @@ public class ReserveOrders {
 
     private void change(Reservation reservation, State next, ObjIntConsumer<Stock> change) {
         var quantities = reservation.quantities();
-        change(warehouse.findForUpdate(quantities.keySet()), quantities, change);
-        reservation.become(next, clock.instant());
+        change(stocks.findForUpdate(quantities.keySet()), quantities, change);
+        reservation.transitionTo(next, clock.instant());
     }
 
     private void change(List<Stock> items, Map<String, Integer> quantities, ObjIntConsumer<Stock> change) {
@@ -217,7 +217,7 @@ public class ReserveOrders {
         }
     }
 
-    private static void tell(String what, Map<String, Integer> quantities) {
+    private static void logAfterCommit(String what, Map<String, Integer> quantities) {
         var pieces = quantities.entrySet().stream()
                 .map(item -> item.getValue() + " " + item.getKey())
                 .collect(Collectors.joining(", "));

@@ -23,21 +23,21 @@ import org.springframework.transaction.annotation.Transactional;
 /// Use cases of a reconciliation: books what was decided before a restore. No reply is sent. Each returns whether it
 /// has changed something.
 @Component
-public class RepairStock {
-    private final Warehouse warehouse;
-    private final Reservations reservations;
+public class StockRepairService {
+    private final StockRepository stocks;
+    private final ReservationRepository reservations;
     private final SagaSteps steps;
     private final Outbox outbox;
 
-    RepairStock(Warehouse warehouse, Reservations reservations, SagaSteps steps, Outbox outbox) {
-        this.warehouse = warehouse;
+    StockRepairService(StockRepository stocks, ReservationRepository reservations, SagaSteps steps, Outbox outbox) {
+        this.stocks = stocks;
         this.reservations = reservations;
         this.steps = steps;
         this.outbox = outbox;
     }
 
     @Transactional
-    public boolean handle(ReservationRepair repair) {
+    public boolean repair(ReservationRepair repair) {
         var to = repair.to();
         var stored = reservations.findForUpdate(to.orderId());
         var state = stored.map(it -> ReservationEntry.State.valueOf(it.state().name()))
@@ -61,9 +61,9 @@ public class RepairStock {
 
     /// Leaves the item's time of count as it is, because the lost shipments are still to be taken off.
     @Transactional
-    public boolean handle(CountRepair repair) {
-        var isNew = warehouse.create(repair.sku(), 0) > 0;
-        var stock = warehouse.findForUpdate(List.of(repair.sku())).getFirst();
+    public boolean repair(CountRepair repair) {
+        var isNew = stocks.create(repair.sku(), 0) > 0;
+        var stock = stocks.findForUpdate(List.of(repair.sku())).getFirst();
         var difference = repair.pieces() - stock.onHand() - stock.shipped();
         if (!stock.countedAt().isBefore(repair.countedAt()) || (!isNew && difference == 0)) {
             return false;
@@ -76,7 +76,7 @@ public class RepairStock {
     private void book(Reservation from, Reservation to, Instant at) {
         var skus = new TreeSet<>(from.quantities().keySet());
         skus.addAll(to.quantities().keySet());
-        var items = warehouse.findForUpdate(skus);
+        var items = stocks.findForUpdate(skus);
         items.forEach(stock -> skus.remove(stock.sku()));
         if (!skus.isEmpty()) {
             throw new RepairRefusedException("%s is not known: count it, and repair again".formatted(skus.first()));
@@ -104,9 +104,9 @@ public class RepairStock {
 
     private static String stepOf(InventoryReply reply) {
         return switch (reply) {
-            case StockReserved _, StockRejected _ -> ReserveOrders.RESERVE;
-            case StockReleased _ -> ReserveOrders.RELEASE;
-            case StockReturned _ -> ReserveOrders.RETURN;
+            case StockReserved _, StockRejected _ -> ReservationService.RESERVE;
+            case StockReleased _ -> ReservationService.RELEASE;
+            case StockReturned _ -> ReservationService.RETURN;
         };
     }
 }

@@ -8,7 +8,7 @@ import io.highwater.contracts.inventory.ReserveStock;
 import io.highwater.contracts.inventory.StockLine;
 import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.orders.OrderShipped;
-import io.highwater.inventory.stock.persistence.OldReservations;
+import io.highwater.inventory.stock.persistence.ReservationRetentionConfiguration;
 import io.highwater.ledger.CountRepair;
 import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LoggedMessage;
@@ -41,22 +41,22 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// The saga's steps on a real database. Replies are what lies in the outbox.
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.inventory.keep=30d"})
-class ReserveOrdersIT {
+class ReservationServiceIT {
     static {
         TestDatabase.useForServices();
     }
 
     @Autowired
-    private ReserveOrders orders;
+    private ReservationService reservationService;
 
     @Autowired
-    private CountStock countStock;
+    private StockCountService stockCounts;
 
     @Autowired
-    private Warehouse warehouse;
+    private StockRepository stocks;
 
     @Autowired
-    private Reservations reservations;
+    private ReservationRepository reservations;
 
     @Autowired
     private JdbcClient jdbc;
@@ -70,12 +70,12 @@ class ReserveOrdersIT {
 
     @BeforeEach
     void stockUp() {
-        countStock.handle(sku, 10);
+        stockCounts.count(sku, 10);
     }
 
     @Test
     void stockIsSetAside() {
-        orders.reserve(saga, order, demand(3));
+        reservationService.reserve(saga, order, demand(3));
 
         assertStock(10, 3, 0);
         assertThat(replies()).containsExactly("StockReserved.v1");
@@ -83,12 +83,12 @@ class ReserveOrdersIT {
 
     @Test
     void anOrderTakesSeventeenRoundTrips(@Autowired MeterRegistry meters) {
-        countStock.handle(sku, 1000);
+        stockCounts.count(sku, 1000);
 
         new Trips(17, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            orders.reserve(id, id, demand(1)); // step, reservation, stock, the writes, commit
-            orders.ship(id); // reservation, its lines, stock, the writes, commit
+            reservationService.reserve(id, id, demand(1)); // step, reservation, stock, the writes, commit
+            reservationService.ship(id); // reservation, its lines, stock, the writes, commit
         });
     }
 
@@ -107,8 +107,9 @@ class ReserveOrdersIT {
 
     @Test
     void ordersOfABatchShareTheirStatements() {
-        var statements = Statements.of(() -> transactions.executeWithoutResult(_ -> BatchWriter.together(() ->
-                IntStream.range(0, 5).forEach(_ -> orders.reserve(UUID.randomUUID(), UUID.randomUUID(), demand(1))))));
+        var statements = Statements.of(() ->
+                transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
+                        .forEach(_ -> reservationService.reserve(UUID.randomUUID(), UUID.randomUUID(), demand(1))))));
 
         assertThat(statements).hasSize(3 * 5 + 5);
     }
@@ -116,20 +117,21 @@ class ReserveOrdersIT {
     @Test
     void eachLaterStepTakesTwoStatementsForEachTableAtMost() {
         var other = UUID.randomUUID();
-        orders.reserve(saga, order, demand(1));
-        orders.reserve(other, other, demand(1));
+        reservationService.reserve(saga, order, demand(1));
+        reservationService.reserve(other, other, demand(1));
 
         // reservation, its lines, stock, outbox; the step, if a saga asks
-        assertThat(Statements.of(() -> orders.ship(order))).hasSize(6);
-        assertThat(Statements.of(() -> orders.takeBack(saga, order))).hasSize(9);
-        assertThat(Statements.of(() -> orders.release(other, other))).hasSize(9);
+        assertThat(Statements.of(() -> reservationService.ship(order))).hasSize(6);
+        assertThat(Statements.of(() -> reservationService.restock(saga, order))).hasSize(9);
+        assertThat(Statements.of(() -> reservationService.release(other, other)))
+                .hasSize(9);
     }
 
     @Test
     void aBatchFindsWhatItHasReserved() {
         transactions.executeWithoutResult(_ -> {
-            orders.reserve(saga, order, demand(3));
-            orders.ship(order);
+            reservationService.reserve(saga, order, demand(3));
+            reservationService.ship(order);
         });
 
         assertStock(7, 0, 3);
@@ -138,17 +140,18 @@ class ReserveOrdersIT {
     @Test
     void oldReservationsAreDeletedIfTheShopWantsThat() {
         var newSaga = UuidV7.next(Clock.systemUTC());
-        orders.reserve(newSaga, order, demand(3));
+        reservationService.reserve(newSaga, order, demand(3));
         var nextYear = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        var old = new OldReservations()
-                .reservationExpiry(jdbc, nextYear, new OldReservations.Settings(Duration.ofDays(365)));
+        var old = new ReservationRetentionConfiguration()
+                .reservationExpiry(
+                        jdbc, nextYear, new ReservationRetentionConfiguration.Settings(Duration.ofDays(365)));
 
         old.run();
         assertThat(reservations.findById(newSaga)).as("still open").isPresent();
 
-        orders.release(newSaga, order);
-        new OldReservations()
-                .reservationExpiry(jdbc, nextYear, new OldReservations.Settings(Duration.ZERO))
+        reservationService.release(newSaga, order);
+        new ReservationRetentionConfiguration()
+                .reservationExpiry(jdbc, nextYear, new ReservationRetentionConfiguration.Settings(Duration.ZERO))
                 .run();
         assertThat(reservations.findById(newSaga)).isPresent();
 
@@ -159,7 +162,7 @@ class ReserveOrdersIT {
 
     @Test
     void allLinesOrNone() {
-        orders.reserve(saga, order, new Demand(Map.of(sku, 3, "unicorn", 1)));
+        reservationService.reserve(saga, order, new ReservationRequest(Map.of(sku, 3, "unicorn", 1)));
 
         assertStock(10, 0, 0);
         assertThat(replies()).containsExactly("StockRejected.v1");
@@ -167,8 +170,8 @@ class ReserveOrdersIT {
 
     @Test
     void aRepeatedCommandIsAnsweredAgainWithTheSameReply() {
-        orders.reserve(saga, order, demand(3));
-        orders.reserve(saga, order, demand(3));
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.reserve(saga, order, demand(3));
 
         assertThat(stock().reserved()).isEqualTo(3);
         assertThat(replies()).containsExactly("StockReserved.v1", "StockReserved.v1");
@@ -181,9 +184,9 @@ class ReserveOrdersIT {
 
     @Test
     void aReleaseGivesEverythingBackOnce() {
-        orders.reserve(saga, order, demand(3));
-        orders.release(saga, order);
-        orders.release(saga, order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.release(saga, order);
+        reservationService.release(saga, order);
 
         assertStock(10, 0, 0);
         assertThat(replies()).containsExactly("StockReserved.v1", "StockReleased.v1", "StockReleased.v1");
@@ -191,8 +194,8 @@ class ReserveOrdersIT {
 
     @Test
     void aReleaseThatOvertakesItsReservationBlocksIt() {
-        orders.release(saga, order);
-        orders.reserve(saga, order, demand(3));
+        reservationService.release(saga, order);
+        reservationService.reserve(saga, order, demand(3));
 
         assertThat(stock().reserved()).isZero();
         assertThat(replies()).containsExactly("StockReleased.v1", "StockRejected.v1");
@@ -200,8 +203,8 @@ class ReserveOrdersIT {
 
     @Test
     void aRejectedReservationHasNothingToRelease() {
-        orders.reserve(saga, order, demand(11));
-        orders.release(saga, order);
+        reservationService.reserve(saga, order, demand(11));
+        reservationService.release(saga, order);
 
         assertStock(10, 0, 0);
         assertThat(replies()).containsExactly("StockRejected.v1", "StockReleased.v1");
@@ -209,21 +212,21 @@ class ReserveOrdersIT {
 
     @Test
     void aShippedOrderLeavesTheWarehouseOnce() {
-        orders.reserve(saga, order, demand(3));
-        orders.ship(order);
-        orders.ship(order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.ship(order);
+        reservationService.ship(order);
 
         assertStock(7, 0, 3);
     }
 
     @Test
     void aReturnedOrderCanBeSoldAgainOnce() {
-        orders.reserve(saga, order, demand(3));
-        orders.ship(order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.ship(order);
         var returning = UUID.randomUUID();
 
-        orders.takeBack(returning, order);
-        orders.takeBack(returning, order);
+        reservationService.restock(returning, order);
+        reservationService.restock(returning, order);
 
         assertStock(10, 0, 0);
         assertThat(repliesTo(returning)).containsExactly("StockReturned.v1", "StockReturned.v1");
@@ -231,18 +234,18 @@ class ReserveOrdersIT {
 
     @Test
     void aReturnMayOvertakeTheNewsOfTheShipping() {
-        orders.reserve(saga, order, demand(3));
+        reservationService.reserve(saga, order, demand(3));
 
-        orders.takeBack(UUID.randomUUID(), order);
-        orders.ship(order);
+        reservationService.restock(UUID.randomUUID(), order);
+        reservationService.ship(order);
 
         assertStock(10, 0, 0);
     }
 
     @Test
     void aShipmentOrAReturnThatOvertakesItsReservationIsTriedAgain() {
-        assertThatThrownBy(() -> orders.ship(order)).isInstanceOf(EarlyMessageException.class);
-        assertThatThrownBy(() -> orders.takeBack(saga, order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> reservationService.ship(order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> reservationService.restock(saga, order)).isInstanceOf(EarlyMessageException.class);
 
         assertThat(replies()).isEmpty();
     }
@@ -251,40 +254,40 @@ class ReserveOrdersIT {
     void theReturnOfAReservationThatWasCleanedUpSaysSo() {
         var old = UuidV7.next(Clock.offset(Clock.systemUTC(), Duration.ofDays(-31)));
 
-        orders.ship(old);
+        reservationService.ship(old);
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> orders.takeBack(saga, old))
+                .isThrownBy(() -> reservationService.restock(saga, old))
                 .withMessageContaining("deleted after 30 days");
     }
 
     @Test
     void onlyWhatLeftCanComeBack() {
-        orders.reserve(saga, order, demand(3));
-        orders.release(saga, order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.release(saga, order);
 
-        assertThatIllegalStateException().isThrownBy(() -> orders.takeBack(UUID.randomUUID(), order));
+        assertThatIllegalStateException().isThrownBy(() -> reservationService.restock(UUID.randomUUID(), order));
         assertStock(10, 0, 0);
     }
 
     @Test
     void whatIsShippedCannotBeReleased() {
-        orders.reserve(saga, order, demand(3));
-        orders.ship(order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.ship(order);
 
-        assertThatIllegalStateException().isThrownBy(() -> orders.release(saga, order));
+        assertThatIllegalStateException().isThrownBy(() -> reservationService.release(saga, order));
         assertStock(7, 0, 3);
     }
 
     @Test
     void theLastPieceGoesToOneOfManyWhoWantIt() throws Exception {
-        countStock.handle(sku, 1);
+        stockCounts.count(sku, 1);
 
         try (var threads = TestDatabase.rivals()) {
             List<Callable<String>> wishes = IntStream.range(0, 12)
                     .mapToObj(_ -> (Callable<String>) () -> {
                         var rival = UUID.randomUUID();
-                        orders.reserve(rival, UUID.randomUUID(), demand(1));
+                        reservationService.reserve(rival, UUID.randomUUID(), demand(1));
                         return repliesTo(rival).getFirst();
                     })
                     .toList();
@@ -299,8 +302,8 @@ class ReserveOrdersIT {
     @Test
     void ordersThatNameItemsInAnotherOrderDoNotBlockEachOther() throws Exception {
         var other = "other-" + sku;
-        countStock.handle(sku, 1000);
-        countStock.handle(other, 1000);
+        stockCounts.count(sku, 1000);
+        stockCounts.count(other, 1000);
 
         try (var threads = TestDatabase.rivals()) {
             List<Callable<String>> wishes = IntStream.range(0, 40)
@@ -308,7 +311,8 @@ class ReserveOrdersIT {
                         var rival = UUID.randomUUID();
                         var first = i % 2 == 0 ? sku : other;
                         var second = i % 2 == 0 ? other : sku;
-                        orders.reserve(rival, UUID.randomUUID(), new Demand(Map.of(first, 1, second, 1)));
+                        reservationService.reserve(
+                                rival, UUID.randomUUID(), new ReservationRequest(Map.of(first, 1, second, 1)));
                         return repliesTo(rival).getFirst();
                     })
                     .toList();
@@ -321,8 +325,8 @@ class ReserveOrdersIT {
     @Test
     void batchesWhoseOrdersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener) throws Exception {
         var other = "other-" + sku;
-        countStock.handle(sku, 1000);
-        countStock.handle(other, 1000);
+        stockCounts.count(sku, 1000);
+        stockCounts.count(other, 1000);
 
         try (var threads = TestDatabase.rivals()) {
             List<Callable<Object>> batches = IntStream.range(0, 24)
@@ -342,28 +346,28 @@ class ReserveOrdersIT {
     private Runnable shipAndReserve(PreparesBatches listener, String shipped, String wanted) {
         var old = UUID.randomUUID();
         var next = UUID.randomUUID();
-        orders.reserve(old, old, new Demand(Map.of(shipped, 1)));
+        reservationService.reserve(old, old, new ReservationRequest(Map.of(shipped, 1)));
         return () -> transactions.executeWithoutResult(_ -> {
             listener.prepare(List.of(
                     new OrderShipped(old, "bob", "T1", Instant.now()),
                     new ReserveStock(next, next, List.of(new StockLine(wanted, 1)))));
-            orders.ship(old);
-            orders.reserve(next, next, new Demand(Map.of(wanted, 1)));
+            reservationService.ship(old);
+            reservationService.reserve(next, next, new ReservationRequest(Map.of(wanted, 1)));
         });
     }
 
     @Test
     void aCountBelowWhatIsReservedIsRefused() {
-        orders.reserve(saga, order, demand(3));
+        reservationService.reserve(saga, order, demand(3));
 
-        assertThat(countStock.handle(sku, 2)).isEqualTo(new CountStock.Counted.BelowReserved(3));
+        assertThat(stockCounts.count(sku, 2)).isEqualTo(new StockCountService.Result.BelowReserved(3));
         assertThat(stock().onHand()).isEqualTo(10);
     }
 
     @Test
     void everyChangeIsAnnounced() {
-        orders.reserve(saga, order, demand(3));
-        orders.release(saga, order);
+        reservationService.reserve(saga, order, demand(3));
+        reservationService.release(saga, order);
 
         assertThat(jdbc.sql("SELECT payload::json->>'reserved' FROM outbox_event WHERE topic = 'inventory_events'"
                                 + " AND message_key = :sku ORDER BY created_at")
@@ -374,18 +378,18 @@ class ReserveOrdersIT {
     }
 
     @Test
-    void aLostShipmentThatDoesNotFitWaitsForACountAndLeavesItAsItIs(@Autowired RepairStock repairs) {
+    void aLostShipmentThatDoesNotFitWaitsForACountAndLeavesItAsItIs(@Autowired StockRepairService repairs) {
         var shipped =
                 new ReservationEntry(order, saga, Map.of(sku, 12), ReservationEntry.State.SHIPPED, stock().countedAt());
         var repair = new ReservationRepair(
                 ReservationEntry.State.MISSING, shipped, List.of(logged(new StockReserved(saga, order))));
-        assertThatThrownBy(() -> repairs.handle(repair)).hasMessageContaining("oversold by 2");
+        assertThatThrownBy(() -> repairs.repair(repair)).hasMessageContaining("oversold by 2");
 
-        countStock.handle(sku, 4);
+        stockCounts.count(sku, 4);
 
-        assertThat(repairs.handle(repair)).isTrue();
-        assertThat(repairs.handle(repair)).isFalse();
-        assertThat(repairs.handle(new CountRepair(sku, 99, shipped.changedAt())))
+        assertThat(repairs.repair(repair)).isTrue();
+        assertThat(repairs.repair(repair)).isFalse();
+        assertThat(repairs.repair(new CountRepair(sku, 99, shipped.changedAt())))
                 .isFalse();
         assertStock(4, 0, 12);
     }
@@ -399,12 +403,12 @@ class ReserveOrdersIT {
                 LedgerJson.MAPPER.writeValueAsString(reply));
     }
 
-    private Demand demand(int quantity) {
-        return new Demand(Map.of(sku, quantity));
+    private ReservationRequest demand(int quantity) {
+        return new ReservationRequest(Map.of(sku, quantity));
     }
 
     private Stock stock() {
-        return warehouse.findById(sku).orElseThrow();
+        return stocks.findById(sku).orElseThrow();
     }
 
     private void assertStock(int onHand, int reserved, long shipped) {

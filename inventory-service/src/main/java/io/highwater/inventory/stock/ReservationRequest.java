@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Pieces wanted of each item. Sorted by item, so that all transactions lock items in the same order.
-public record Demand(Map<String, Integer> quantities) {
-    public Demand {
+public record ReservationRequest(Map<String, Integer> quantities) {
+    public ReservationRequest {
         if (quantities.isEmpty()) {
             throw new IllegalArgumentException("nothing is wanted");
         }

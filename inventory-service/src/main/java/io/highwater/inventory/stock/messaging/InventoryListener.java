@@ -8,8 +8,8 @@ import io.highwater.contracts.inventory.ReserveStock;
 import io.highwater.contracts.inventory.ReturnStock;
 import io.highwater.contracts.inventory.StockLine;
 import io.highwater.contracts.orders.OrderShipped;
-import io.highwater.inventory.stock.Demand;
-import io.highwater.inventory.stock.ReserveOrders;
+import io.highwater.inventory.stock.ReservationRequest;
+import io.highwater.inventory.stock.ReservationService;
 import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.consume.PreparesBatches;
 import java.util.HashSet;
@@ -24,11 +24,11 @@ import org.springframework.stereotype.Component;
 @KafkaListener(
         groupId = "inventory-service",
         topics = {Topics.INVENTORY_COMMANDS, Topics.ORDERS_EVENTS})
-class StockMessages implements PreparesBatches {
-    private final ReserveOrders orders;
+class InventoryListener implements PreparesBatches {
+    private final ReservationService reservationService;
 
-    StockMessages(ReserveOrders orders) {
-        this.orders = orders;
+    InventoryListener(ReservationService reservationService) {
+        this.reservationService = reservationService;
     }
 
     @Override
@@ -44,30 +44,30 @@ class StockMessages implements PreparesBatches {
                 default -> throw new IllegalArgumentException("no handler takes " + message.getClass());
             }
         }
-        orders.lock(reserved, wanted);
+        reservationService.lock(reserved, wanted);
     }
 
     @KafkaHandler
     @EveryDelivery
     void on(ReserveStock command) {
         var quantities = command.lines().stream().collect(toMap(StockLine::sku, StockLine::quantity, Math::addExact));
-        orders.reserve(command.sagaId(), command.orderId(), new Demand(quantities));
+        reservationService.reserve(command.sagaId(), command.orderId(), new ReservationRequest(quantities));
     }
 
     @KafkaHandler
     @EveryDelivery
     void on(ReleaseStock command) {
-        orders.release(command.sagaId(), command.orderId());
+        reservationService.release(command.sagaId(), command.orderId());
     }
 
     @KafkaHandler
     @EveryDelivery
     void on(ReturnStock command) {
-        orders.takeBack(command.sagaId(), command.orderId());
+        reservationService.restock(command.sagaId(), command.orderId());
     }
 
     @KafkaHandler
     void on(OrderShipped event) {
-        orders.ship(event.orderId());
+        reservationService.ship(event.orderId());
     }
 }

@@ -11,7 +11,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The reservations of all orders, by their sagas.
-public interface Reservations extends Repository<Reservation, UUID> {
+public interface ReservationRepository extends Repository<Reservation, UUID> {
     Reservation save(Reservation reservation);
 
     Optional<Reservation> findById(UUID sagaId);

@@ -10,51 +10,51 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Use case: the stock in the warehouse was counted.
 @Component
-public class CountStock {
-    private final Warehouse warehouse;
+public class StockCountService {
+    private final StockRepository stocks;
     private final Outbox outbox;
     private final Clock clock;
 
-    CountStock(Warehouse warehouse, Outbox outbox, Clock clock) {
-        this.warehouse = warehouse;
+    StockCountService(StockRepository stocks, Outbox outbox, Clock clock) {
+        this.stocks = stocks;
         this.outbox = outbox;
         this.clock = clock;
     }
 
     /// Whatever the item was like before.
     @Transactional
-    public Counted handle(String sku, int onHand) {
-        return handle(sku, onHand, _ -> true);
+    public Result count(String sku, int onHand) {
+        return count(sku, onHand, _ -> true);
     }
 
     /// @param expected what the item must still be like; an item that is not known yet is like nothing
     @Transactional
-    public Counted handle(String sku, int onHand, Predicate<Optional<Stock>> expected) {
-        var before = warehouse.findForUpdate(List.of(sku)).stream().findFirst();
+    public Result count(String sku, int onHand, Predicate<Optional<Stock>> expected) {
+        var before = stocks.findForUpdate(List.of(sku)).stream().findFirst();
         if (!expected.test(before)) {
-            return new Counted.Changed();
+            return new Result.Changed();
         }
         int reserved = before.map(Stock::reserved).orElse(0);
         if (onHand < reserved) {
-            return new Counted.BelowReserved(reserved);
+            return new Result.BelowReserved(reserved);
         }
-        if (before.isEmpty() && warehouse.create(sku, onHand) == 0) {
-            return handle(sku, onHand, expected); // another request has just created it
+        if (before.isEmpty() && stocks.create(sku, onHand) == 0) {
+            return count(sku, onHand, expected); // another request has just created it
         }
-        var stock = before.orElseGet(() -> warehouse.findForUpdate(List.of(sku)).getFirst());
+        var stock = before.orElseGet(() -> stocks.findForUpdate(List.of(sku)).getFirst());
         stock.count(onHand, clock.instant());
         outbox.append(stock.counted());
-        return new Counted.Stored(stock);
+        return new Result.Stored(stock);
     }
 
     /// What came of it.
-    public sealed interface Counted {
-        record Stored(Stock stock) implements Counted {}
+    public sealed interface Result {
+        record Stored(Stock stock) implements Result {}
 
         /// Fewer pieces than are promised to orders: nothing was stored.
-        record BelowReserved(int reserved) implements Counted {}
+        record BelowReserved(int reserved) implements Result {}
 
         /// The stock has changed since it was counted: nothing was stored.
-        record Changed() implements Counted {}
+        record Changed() implements Result {}
     }
 }

@@ -1,6 +1,6 @@
 package io.highwater.inventory.stock.persistence;
 
-import io.highwater.inventory.stock.RepairStock;
+import io.highwater.inventory.stock.StockRepairService;
 import io.highwater.ledger.CountRepair;
 import io.highwater.ledger.LedgerType;
 import io.highwater.ledger.ReservationEntry;
@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The reservations and the stock, as `./highwater reconcile` reads and repairs them.
 @Configuration(proxyBeanMethods = false)
-class StockLedgers {
+class LedgerConfiguration {
     private static final String RESERVATIONS = """
         SELECT order_id AS key, *, (
             SELECT coalesce(json_object_agg(sku, quantity), '{}') FROM reservation_line
@@ -31,20 +31,20 @@ class StockLedgers {
 
     @Bean
     Ledger<ReservationEntry, ReservationRepair> reservationLedger(
-            JdbcClient jdbc, Expiry reservationExpiry, RepairStock repairs) {
+            JdbcClient jdbc, Expiry reservationExpiry, StockRepairService repairs) {
         return new Ledger<>(
                 LedgerType.RESERVATIONS,
                 selection -> selection.read(jdbc, RESERVATIONS, "uuid", ReservationEntry.class),
                 reservationExpiry::keptSince,
-                (repair, _, _) -> repairs.handle(repair));
+                (repair, _, _) -> repairs.repair(repair));
     }
 
     @Bean
-    Ledger<StockEntry, CountRepair> stockLedger(JdbcClient jdbc, Expiry reservationExpiry, RepairStock repairs) {
+    Ledger<StockEntry, CountRepair> stockLedger(JdbcClient jdbc, Expiry reservationExpiry, StockRepairService repairs) {
         return new Ledger<>(
                 LedgerType.STOCK,
                 selection -> selection.read(jdbc, STOCK, "text", StockEntry.class),
                 reservationExpiry::keptSince,
-                (repair, _, _) -> repairs.handle(repair));
+                (repair, _, _) -> repairs.repair(repair));
     }
 }
