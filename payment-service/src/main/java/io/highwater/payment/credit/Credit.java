@@ -9,8 +9,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/// A customer's credit, in whole cents. Changed only when read by [Credits#findForUpdate]; the database refuses
-/// what does not add up.
+/// A customer's credit, in whole cents. Changed only when read by [CreditRepository#findForUpdate]; the database
+/// refuses what does not add up.
 @Entity
 @Table(name = "customer")
 public class Credit extends Aggregate<String> {

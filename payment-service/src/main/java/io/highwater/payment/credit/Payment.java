@@ -53,7 +53,7 @@ public class Payment extends Aggregate<UUID> {
         this.changedAt = now;
     }
 
-    void become(State next, Instant now) {
+    void transitionTo(State next, Instant now) {
         state = next;
         changedAt = now;
     }
@@ -61,7 +61,7 @@ public class Payment extends Aggregate<UUID> {
     void copy(Payment other) {
         userId = other.userId;
         amountCents = other.amountCents;
-        become(other.state, other.changedAt);
+        transitionTo(other.state, other.changedAt);
     }
 
     @Override

@@ -6,11 +6,11 @@ import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.UserId;
 import io.highwater.outbox.web.Violation;
 import io.highwater.payment.credit.Credit;
+import io.highwater.payment.credit.CreditLimitService;
+import io.highwater.payment.credit.CreditRepository;
 import io.highwater.payment.credit.CreditSettings;
-import io.highwater.payment.credit.Credits;
 import io.highwater.payment.credit.Payment;
-import io.highwater.payment.credit.Payments;
-import io.highwater.payment.credit.SetLimit;
+import io.highwater.payment.credit.PaymentRepository;
 import io.highwater.rest.Caller;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -30,15 +30,19 @@ class CreditController {
     /// A thousand billion: sums of it stay far within 64 bits.
     private static final long MAX_LIMIT_CENTS = 100_000_000_000_000L;
 
-    private final Credits credits;
-    private final Payments payments;
-    private final SetLimit setLimit;
+    private final CreditRepository credits;
+    private final PaymentRepository payments;
+    private final CreditLimitService creditLimits;
     private final CreditSettings settings;
 
-    CreditController(Credits credits, Payments payments, SetLimit setLimit, CreditSettings settings) {
+    CreditController(
+            CreditRepository credits,
+            PaymentRepository payments,
+            CreditLimitService creditLimits,
+            CreditSettings settings) {
         this.credits = credits;
         this.payments = payments;
-        this.setLimit = setLimit;
+        this.creditLimits = creditLimits;
         this.settings = settings;
     }
 
@@ -55,7 +59,8 @@ class CreditController {
             @PathVariable @UserId String userId,
             @RequestHeader(name = "If-Match", defaultValue = "") String ifMatch) {
         long limit = request.limitCents();
-        return setLimit.handle(userId, limit, credit -> EntityTags.allow(ifMatch, version(credit)))
+        return creditLimits
+                .setLimit(userId, limit, credit -> EntityTags.allow(ifMatch, version(credit)))
                 .map(CreditController::answer)
                 .orElseThrow(() -> EntityTags.refusal(ifMatch));
     }

@@ -10,13 +10,13 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Use case: a customer may spend more, or less. What is held or taken already stays so.
 @Component
-public class SetLimit {
-    private final Credits credits;
+public class CreditLimitService {
+    private final CreditRepository credits;
     private final Outbox outbox;
     private final CreditSettings settings;
     private final Clock clock;
 
-    SetLimit(Credits credits, Outbox outbox, CreditSettings settings, Clock clock) {
+    CreditLimitService(CreditRepository credits, Outbox outbox, CreditSettings settings, Clock clock) {
         this.credits = credits;
         this.outbox = outbox;
         this.settings = settings;
@@ -25,7 +25,7 @@ public class SetLimit {
 
     /// @param expected what the credit must still be like; empty is returned when it is not, and nothing is changed
     @Transactional
-    public Optional<Credit> handle(String userId, long limitCents, Predicate<Credit> expected) {
+    public Optional<Credit> setLimit(String userId, long limitCents, Predicate<Credit> expected) {
         var credit = credits.findForUpdate(userId, settings.defaultCredit());
         if (!expected.test(credit)) {
             return Optional.empty();
@@ -38,7 +38,7 @@ public class SetLimit {
 
     /// Whatever the credit was like before.
     @Transactional
-    public Credit handle(String userId, long limitCents) {
-        return handle(userId, limitCents, _ -> true).orElseThrow();
+    public Credit setLimit(String userId, long limitCents) {
+        return setLimit(userId, limitCents, _ -> true).orElseThrow();
     }
 }

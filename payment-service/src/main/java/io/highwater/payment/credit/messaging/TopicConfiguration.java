@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Configuration;
 
 /// Where this service speaks.
 @Configuration(proxyBeanMethods = false)
-class PaymentTopics {
+class TopicConfiguration {
     @Bean
     NewTopic paymentEvents(TopicSettings topics) {
         return topics.topic(Topics.PAYMENT_EVENTS);

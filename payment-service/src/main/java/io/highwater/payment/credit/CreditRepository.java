@@ -11,14 +11,14 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The credit of all customers.
-public interface Credits extends Repository<Credit, String> {
+public interface CreditRepository extends Repository<Credit, String> {
     Optional<Credit> findById(String userId);
 
     /// Reads a customer's credit for changing: no other transaction changes it until this one ends. An
     /// unknown customer gets `defaultLimitCents`.
     default Credit findForUpdate(String userId, long defaultLimitCents) {
         return findForUpdate(userId).orElseGet(() -> {
-            createUnlessThere(userId, defaultLimitCents);
+            createIfAbsent(userId, defaultLimitCents);
             return findForUpdate(userId).orElseThrow();
         });
     }
@@ -36,5 +36,5 @@ public interface Credits extends Repository<Credit, String> {
     @Query(nativeQuery = true, value = """
         INSERT INTO customer (user_id, limit_cents) VALUES (:userId, :limitCents) ON CONFLICT DO NOTHING\
         """)
-    void createUnlessThere(String userId, long limitCents);
+    void createIfAbsent(String userId, long limitCents);
 }

@@ -7,7 +7,7 @@ import io.highwater.contracts.payments.RefundPayment;
 import io.highwater.contracts.payments.VoidPayment;
 import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.consume.PreparesBatches;
-import io.highwater.payment.credit.PayOrders;
+import io.highwater.payment.credit.PaymentService;
 import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "payment-service", topics = Topics.PAYMENT_COMMANDS)
-class PaymentCommands implements PreparesBatches {
-    private final PayOrders orders;
+class PaymentCommandListener implements PreparesBatches {
+    private final PaymentService paymentService;
 
-    PaymentCommands(PayOrders orders) {
-        this.orders = orders;
+    PaymentCommandListener(PaymentService paymentService) {
+        this.paymentService = paymentService;
     }
 
     @Override
@@ -39,26 +39,26 @@ class PaymentCommands implements PreparesBatches {
                 default -> throw new IllegalArgumentException("no handler takes " + message.getClass());
             }
         }
-        orders.lock(orderIds, payers);
+        paymentService.lock(orderIds, payers);
     }
 
     @KafkaHandler
     void on(AuthorizePayment command) {
-        orders.authorize(command.sagaId(), command.orderId(), command.userId(), command.amountCents());
+        paymentService.authorize(command.sagaId(), command.orderId(), command.userId(), command.amountCents());
     }
 
     @KafkaHandler
     void on(CapturePayment command) {
-        orders.capture(command.sagaId(), command.orderId());
+        paymentService.capture(command.sagaId(), command.orderId());
     }
 
     @KafkaHandler
     void on(VoidPayment command) {
-        orders.cancel(command.sagaId(), command.orderId());
+        paymentService.voidPayment(command.sagaId(), command.orderId());
     }
 
     @KafkaHandler
     void on(RefundPayment command) {
-        orders.refund(command.sagaId(), command.orderId());
+        paymentService.refund(command.sagaId(), command.orderId());
     }
 }

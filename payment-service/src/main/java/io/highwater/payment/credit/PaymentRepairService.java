@@ -23,14 +23,19 @@ import org.springframework.transaction.annotation.Transactional;
 /// Use cases of a reconciliation: books what was decided before a restore. No limit is checked, and no reply is sent.
 /// Each returns whether it has changed something.
 @Component
-public class RepairPayments {
-    private final Credits credits;
-    private final Payments payments;
+public class PaymentRepairService {
+    private final CreditRepository credits;
+    private final PaymentRepository payments;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final CreditSettings settings;
 
-    RepairPayments(Credits credits, Payments payments, SagaSteps steps, Outbox outbox, CreditSettings settings) {
+    PaymentRepairService(
+            CreditRepository credits,
+            PaymentRepository payments,
+            SagaSteps steps,
+            Outbox outbox,
+            CreditSettings settings) {
         this.credits = credits;
         this.payments = payments;
         this.steps = steps;
@@ -39,7 +44,7 @@ public class RepairPayments {
     }
 
     @Transactional
-    public boolean handle(PaymentRepair repair) {
+    public boolean repair(PaymentRepair repair) {
         var to = repair.to();
         var stored = payments.findForUpdate(to.orderId());
         var state =
@@ -70,7 +75,7 @@ public class RepairPayments {
     }
 
     @Transactional
-    public boolean handle(LimitRepair repair) {
+    public boolean repair(LimitRepair repair) {
         var isNew = credits.findForUpdate(repair.userId()).isEmpty();
         var credit = credits.findForUpdate(repair.userId(), repair.limitCents());
         if (!credit.limitSetAt().isBefore(repair.setAt()) || (!isNew && credit.limitCents() == repair.limitCents())) {
@@ -104,11 +109,11 @@ public class RepairPayments {
     private static String stepOf(PaymentReply reply) {
         return switch (reply) {
             case PaymentDeclined declined
-            when PayOrders.CAPTURE_REFUSALS.contains(declined.reason()) -> PayOrders.CAPTURE;
-            case PaymentAuthorized _, PaymentDeclined _ -> PayOrders.AUTHORIZE;
-            case PaymentCaptured _ -> PayOrders.CAPTURE;
-            case PaymentVoided _ -> PayOrders.VOID;
-            case PaymentRefunded _, RefundDeclined _ -> PayOrders.REFUND;
+            when PaymentService.CAPTURE_REFUSALS.contains(declined.reason()) -> PaymentService.CAPTURE;
+            case PaymentAuthorized _, PaymentDeclined _ -> PaymentService.AUTHORIZE;
+            case PaymentCaptured _ -> PaymentService.CAPTURE;
+            case PaymentVoided _ -> PaymentService.VOID;
+            case PaymentRefunded _, RefundDeclined _ -> PaymentService.REFUND;
         };
     }
 }

@@ -16,7 +16,7 @@ import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.consume.PreparesBatches;
-import io.highwater.payment.credit.persistence.OldPayments;
+import io.highwater.payment.credit.persistence.PaymentRetentionConfiguration;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
 import io.highwater.testing.sql.Trips;
@@ -39,22 +39,22 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// The saga's steps on a real database. Replies are what lies in the outbox.
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.payment.keep=30d"})
-class PayOrdersIT {
+class PaymentServiceIT {
     static {
         TestDatabase.useForServices();
     }
 
     @Autowired
-    private PayOrders orders;
+    private PaymentService paymentService;
 
     @Autowired
-    private SetLimit setLimit;
+    private CreditLimitService creditLimits;
 
     @Autowired
-    private Credits credits;
+    private CreditRepository credits;
 
     @Autowired
-    private Payments payments;
+    private PaymentRepository payments;
 
     @Autowired
     private JdbcClient jdbc;
@@ -68,15 +68,15 @@ class PayOrdersIT {
 
     @BeforeEach
     void trust() {
-        setLimit.handle(user, 1000);
+        creditLimits.setLimit(user, 1000);
     }
 
     @Test
     void anAmountIsHeldAndThenTaken() {
-        orders.authorize(saga, order, user, 600);
+        paymentService.authorize(saga, order, user, 600);
         assertCredit(1000, 600, 0);
 
-        orders.capture(saga, order);
+        paymentService.capture(saga, order);
 
         assertCredit(1000, 0, 600);
         assertThat(replies()).containsExactly("PaymentAuthorized.v1", "PaymentCaptured.v1");
@@ -86,8 +86,9 @@ class PayOrdersIT {
     void theOrderOfANewCustomerTakesTwentyRoundTrips(@Autowired MeterRegistry meters) {
         new Trips(20, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            orders.authorize(id, id, "new-" + id, 1); // step, payment, credit, the new credit, the writes, commit
-            orders.capture(id, id); // step, payment, credit, the writes, commit
+            paymentService.authorize(
+                    id, id, "new-" + id, 1); // step, payment, credit, the new credit, the writes, commit
+            paymentService.capture(id, id); // step, payment, credit, the writes, commit
         });
     }
 
@@ -95,8 +96,8 @@ class PayOrdersIT {
     void statementsKeepTheirPlans() {
         for (var i = 0; i < 15; i++) {
             var id = UUID.randomUUID();
-            orders.authorize(id, id, user, 1);
-            orders.capture(id, id);
+            paymentService.authorize(id, id, user, 1);
+            paymentService.capture(id, id);
         }
 
         // This thread gets the same connection each time. PostgreSQL plans five times before it decides.
@@ -113,10 +114,10 @@ class PayOrdersIT {
 
     @Test
     void aWriteThatFailsWithTheCommitIsTranslatedAndLeavesNothing() {
-        orders.authorize(saga, order, user, 1);
+        paymentService.authorize(saga, order, user, 1);
         var second = UUID.randomUUID();
 
-        assertThatThrownBy(() -> orders.authorize(second, order, user, 1))
+        assertThatThrownBy(() -> paymentService.authorize(second, order, user, 1))
                 .isInstanceOf(DataIntegrityViolationException.class);
 
         assertCredit(1000, 1, 0);
@@ -125,8 +126,9 @@ class PayOrdersIT {
 
     @Test
     void ordersOfABatchShareTheirStatements() {
-        var statements = Statements.of(() -> transactions.executeWithoutResult(_ -> BatchWriter.together(() ->
-                IntStream.range(0, 5).forEach(_ -> orders.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 1)))));
+        var statements = Statements.of(() ->
+                transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
+                        .forEach(_ -> paymentService.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 1)))));
 
         assertThat(statements).hasSize(3 * 5 + 4);
     }
@@ -134,20 +136,21 @@ class PayOrdersIT {
     @Test
     void eachLaterStepTakesTwoStatementsForEachTable() {
         var other = UUID.randomUUID();
-        orders.authorize(saga, order, user, 1);
-        orders.authorize(other, other, user, 1);
+        paymentService.authorize(saga, order, user, 1);
+        paymentService.authorize(other, other, user, 1);
 
         // step, payment, credit, outbox
-        assertThat(Statements.of(() -> orders.capture(saga, order))).hasSize(8);
-        assertThat(Statements.of(() -> orders.refund(saga, order))).hasSize(8);
-        assertThat(Statements.of(() -> orders.cancel(other, other))).hasSize(8);
+        assertThat(Statements.of(() -> paymentService.capture(saga, order))).hasSize(8);
+        assertThat(Statements.of(() -> paymentService.refund(saga, order))).hasSize(8);
+        assertThat(Statements.of(() -> paymentService.voidPayment(other, other)))
+                .hasSize(8);
     }
 
     @Test
     void batchesWhoseCustomersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener)
             throws Exception {
         var other = "other-" + user;
-        setLimit.handle(other, 1000);
+        creditLimits.setLimit(other, 1000);
 
         try (var threads = TestDatabase.rivals()) {
             List<Callable<Object>> batches = IntStream.range(0, 24)
@@ -168,19 +171,19 @@ class PayOrdersIT {
     private Runnable captureAndAuthorize(PreparesBatches listener, String first, String second) {
         var old = UUID.randomUUID();
         var next = UUID.randomUUID();
-        orders.authorize(old, old, first, 1);
+        paymentService.authorize(old, old, first, 1);
         return () -> transactions.executeWithoutResult(_ -> {
             listener.prepare(List.of(new CapturePayment(old, old), new AuthorizePayment(next, next, second, 1)));
-            orders.capture(old, old);
-            orders.authorize(next, next, second, 1);
+            paymentService.capture(old, old);
+            paymentService.authorize(next, next, second, 1);
         });
     }
 
     @Test
     void aBatchFindsWhatItHasAuthorized() {
         transactions.executeWithoutResult(_ -> {
-            orders.authorize(saga, order, user, 600);
-            orders.capture(saga, order);
+            paymentService.authorize(saga, order, user, 600);
+            paymentService.capture(saga, order);
         });
 
         assertCredit(1000, 0, 600);
@@ -189,19 +192,21 @@ class PayOrdersIT {
     @Test
     void oldPaymentsAreDeletedIfTheShopWantsThat() {
         var newSaga = UuidV7.next(Clock.systemUTC());
-        orders.authorize(newSaga, order, user, 600);
+        paymentService.authorize(newSaga, order, user, 600);
         var nextYear = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        var old = new OldPayments().paymentExpiry(jdbc, nextYear, new OldPayments.Settings(Duration.ofDays(365)));
+        var old = new PaymentRetentionConfiguration()
+                .paymentExpiry(jdbc, nextYear, new PaymentRetentionConfiguration.Settings(Duration.ofDays(365)));
 
         old.run();
         assertThat(payments.findByOrderId(order)).as("still open").isPresent();
 
-        orders.capture(newSaga, order);
-        new OldPayments()
-                .paymentExpiry(jdbc, nextYear, new OldPayments.Settings(Duration.ZERO))
+        paymentService.capture(newSaga, order);
+        new PaymentRetentionConfiguration()
+                .paymentExpiry(jdbc, nextYear, new PaymentRetentionConfiguration.Settings(Duration.ZERO))
                 .run();
-        new OldPayments()
-                .paymentExpiry(jdbc, Clock.systemUTC(), new OldPayments.Settings(Duration.ofDays(365)))
+        new PaymentRetentionConfiguration()
+                .paymentExpiry(
+                        jdbc, Clock.systemUTC(), new PaymentRetentionConfiguration.Settings(Duration.ofDays(365)))
                 .run();
         assertThat(payments.findByOrderId(order)).isPresent();
 
@@ -212,7 +217,7 @@ class PayOrdersIT {
 
     @Test
     void whatTheCreditDoesNotCoverIsDeclined() {
-        orders.authorize(saga, order, user, 1001);
+        paymentService.authorize(saga, order, user, 1001);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).containsExactly("PaymentDeclined.v1");
@@ -221,10 +226,10 @@ class PayOrdersIT {
 
     @Test
     void aRepeatedCommandIsAnsweredAgainAndActsOnce() {
-        orders.authorize(saga, order, user, 600);
-        orders.authorize(saga, order, user, 600);
-        orders.capture(saga, order);
-        orders.capture(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.capture(saga, order);
+        paymentService.capture(saga, order);
 
         assertCredit(1000, 0, 600);
         assertThat(replies())
@@ -239,9 +244,9 @@ class PayOrdersIT {
 
     @Test
     void aVoidLetsTheHeldAmountGoOnce() {
-        orders.authorize(saga, order, user, 600);
-        orders.cancel(saga, order);
-        orders.cancel(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
+        paymentService.voidPayment(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).containsExactly("PaymentAuthorized.v1", "PaymentVoided.v1", "PaymentVoided.v1");
@@ -249,8 +254,8 @@ class PayOrdersIT {
 
     @Test
     void aVoidThatOvertakesItsAuthorizationBlocksIt() {
-        orders.cancel(saga, order);
-        orders.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
+        paymentService.authorize(saga, order, user, 600);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).containsExactly("PaymentVoided.v1", "PaymentDeclined.v1");
@@ -259,9 +264,9 @@ class PayOrdersIT {
 
     @Test
     void whatIsNotHeldCannotBeTaken() {
-        orders.authorize(saga, order, user, 600);
-        orders.cancel(saga, order);
-        orders.capture(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
+        paymentService.capture(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(lastReply()).contains("NOT_AUTHORIZED");
@@ -269,19 +274,19 @@ class PayOrdersIT {
 
     @Test
     void whatIsTakenCannotBeVoided() {
-        orders.authorize(saga, order, user, 600);
-        orders.capture(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.capture(saga, order);
 
-        assertThatIllegalStateException().isThrownBy(() -> orders.cancel(saga, order));
+        assertThatIllegalStateException().isThrownBy(() -> paymentService.voidPayment(saga, order));
         assertCredit(1000, 0, 600);
     }
 
     @Test
     void whatWasTakenIsPaidBackOnce() {
-        orders.authorize(saga, order, user, 600);
-        orders.capture(saga, order);
-        orders.refund(saga, order);
-        orders.refund(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.capture(saga, order);
+        paymentService.refund(saga, order);
+        paymentService.refund(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).endsWith("PaymentRefunded.v1", "PaymentRefunded.v1");
@@ -289,10 +294,10 @@ class PayOrdersIT {
 
     @Test
     void whatWasNotTakenIsNotPaidBack() {
-        orders.authorize(saga, order, user, 600);
-        orders.cancel(saga, order);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
 
-        orders.refund(saga, order);
+        paymentService.refund(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(lastReply()).contains("NOT_CAPTURED");
@@ -300,14 +305,14 @@ class PayOrdersIT {
 
     @Test
     void aCommandThatComesEarlyGetsNoReplyUntilItsTurn() {
-        assertThatThrownBy(() -> orders.capture(saga, order)).isInstanceOf(EarlyMessageException.class);
-        assertThatThrownBy(() -> orders.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
-        orders.authorize(saga, order, user, 600);
-        assertThatThrownBy(() -> orders.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> paymentService.capture(saga, order)).isInstanceOf(EarlyMessageException.class);
+        assertThatThrownBy(() -> paymentService.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
+        paymentService.authorize(saga, order, user, 600);
+        assertThatThrownBy(() -> paymentService.refund(saga, order)).isInstanceOf(EarlyMessageException.class);
         assertCredit(1000, 600, 0);
 
-        orders.capture(saga, order);
-        orders.refund(saga, order);
+        paymentService.capture(saga, order);
+        paymentService.refund(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).containsExactly("PaymentAuthorized.v1", "PaymentCaptured.v1", "PaymentRefunded.v1");
@@ -315,7 +320,7 @@ class PayOrdersIT {
 
     @Test
     void theRefundOfAPaymentThatWasCleanedUpSaysSo() {
-        orders.refund(saga, UuidV7.next(Clock.offset(Clock.systemUTC(), Duration.ofDays(-31))));
+        paymentService.refund(saga, UuidV7.next(Clock.offset(Clock.systemUTC(), Duration.ofDays(-31))));
 
         assertThat(lastReply()).contains("PAYMENT_DELETED", "after 30 days");
     }
@@ -323,12 +328,12 @@ class PayOrdersIT {
     @Test
     void stepsThatWereForgottenAreAnsweredFromThePayment() {
         var first = UUID.randomUUID();
-        orders.authorize(first, order, user, 600);
-        orders.capture(first, order);
-        orders.refund(first, order);
+        paymentService.authorize(first, order, user, 600);
+        paymentService.capture(first, order);
+        paymentService.refund(first, order);
 
-        orders.capture(saga, order);
-        orders.refund(saga, order);
+        paymentService.capture(saga, order);
+        paymentService.refund(saga, order);
 
         assertCredit(1000, 0, 0);
         assertThat(replies()).containsExactly("PaymentCaptured.v1", "PaymentRefunded.v1");
@@ -339,7 +344,7 @@ class PayOrdersIT {
         try (var threads = TestDatabase.rivals()) {
             List<Callable<Void>> purchases = IntStream.range(0, 12)
                     .mapToObj(_ -> (Callable<Void>) () -> {
-                        orders.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 300);
+                        paymentService.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 300);
                         return null;
                     })
                     .toList();
@@ -353,13 +358,13 @@ class PayOrdersIT {
     void aStrangerGetsTheDefaultCredit() {
         var stranger = "stranger-" + saga;
 
-        orders.authorize(saga, order, stranger, 1_000_000);
+        paymentService.authorize(saga, order, stranger, 1_000_000);
 
         assertThat(credits.findById(stranger).orElseThrow().availableCents()).isZero();
     }
 
     @Test
-    void aRepairBooksOnceAndItsCommandsAreNotDecidedAgain(@Autowired RepairPayments repairs) {
+    void aRepairBooksOnceAndItsCommandsAreNotDecidedAgain(@Autowired PaymentRepairService repairs) {
         var replies = List.of(
                 logged(new PaymentAuthorized(saga, order, 1500)), logged(new PaymentCaptured(saga, order, 1500)));
         var repair = new PaymentRepair(
@@ -367,17 +372,17 @@ class PayOrdersIT {
                 new PaymentEntry(order, saga, user, 1500, PaymentEntry.State.CAPTURED, Instant.now()),
                 replies);
 
-        assertThat(repairs.handle(repair)).isTrue();
-        assertThat(repairs.handle(repair)).isFalse();
+        assertThat(repairs.repair(repair)).isTrue();
+        assertThat(repairs.repair(repair)).isFalse();
         jdbc.sql("DELETE FROM payment WHERE order_id = ?").param(order).update();
-        assertThat(repairs.handle(repair)).isTrue();
-        orders.authorize(saga, order, user, 1500);
+        assertThat(repairs.repair(repair)).isTrue();
+        paymentService.authorize(saga, order, user, 1500);
 
         assertCredit(1000, 0, 1500);
         assertThat(column("id")).containsExactly(replies.getFirst().id().toString());
 
-        orders.refund(saga, order);
-        assertThatThrownBy(() -> repairs.handle(repair)).hasMessage("the payment is REFUNDED by now");
+        paymentService.refund(saga, order);
+        assertThatThrownBy(() -> repairs.repair(repair)).hasMessage("the payment is REFUNDED by now");
     }
 
     private static LoggedMessage logged(Object reply) {

@@ -11,7 +11,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
 /// The payments of all orders.
-public interface Payments extends Repository<Payment, UUID> {
+public interface PaymentRepository extends Repository<Payment, UUID> {
     Payment save(Payment payment);
 
     Optional<Payment> findById(UUID sagaId);

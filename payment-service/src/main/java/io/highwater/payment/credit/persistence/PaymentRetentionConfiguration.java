@@ -14,8 +14,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Has the hourly clean-up delete payments that ended long ago, if the shop wants that. What their customers owe stays.
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(OldPayments.Settings.class)
-public class OldPayments {
+@EnableConfigurationProperties(PaymentRetentionConfiguration.Settings.class)
+public class PaymentRetentionConfiguration {
     private static final String DELETE_SOME = """
         DELETE FROM payment WHERE ctid = ANY (ARRAY(
             SELECT ctid FROM payment WHERE saga_id < :firstKept AND changed_at < :before AND state <> 'AUTHORIZED'

@@ -7,14 +7,14 @@ import io.highwater.ledger.PaymentEntry;
 import io.highwater.ledger.PaymentRepair;
 import io.highwater.ledger.server.Ledger;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.payment.credit.RepairPayments;
+import io.highwater.payment.credit.PaymentRepairService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The payments and credits, as `./highwater reconcile` reads and repairs them.
 @Configuration(proxyBeanMethods = false)
-class PaymentLedgers {
+class LedgerConfiguration {
     private static final String PAYMENTS = "SELECT order_id AS key, * FROM payment";
 
     private static final String CREDITS = """
@@ -25,20 +25,21 @@ class PaymentLedgers {
         """;
 
     @Bean
-    Ledger<PaymentEntry, PaymentRepair> paymentLedger(JdbcClient jdbc, Expiry paymentExpiry, RepairPayments repairs) {
+    Ledger<PaymentEntry, PaymentRepair> paymentLedger(
+            JdbcClient jdbc, Expiry paymentExpiry, PaymentRepairService repairs) {
         return new Ledger<>(
                 LedgerType.PAYMENTS,
                 selection -> selection.read(jdbc, PAYMENTS, "uuid", PaymentEntry.class),
                 paymentExpiry::keptSince,
-                (repair, _, _) -> repairs.handle(repair));
+                (repair, _, _) -> repairs.repair(repair));
     }
 
     @Bean
-    Ledger<CreditEntry, LimitRepair> creditLedger(JdbcClient jdbc, Expiry paymentExpiry, RepairPayments repairs) {
+    Ledger<CreditEntry, LimitRepair> creditLedger(JdbcClient jdbc, Expiry paymentExpiry, PaymentRepairService repairs) {
         return new Ledger<>(
                 LedgerType.CREDITS,
                 selection -> selection.read(jdbc, CREDITS, "text", CreditEntry.class),
                 paymentExpiry::keptSince,
-                (repair, _, _) -> repairs.handle(repair));
+                (repair, _, _) -> repairs.repair(repair));
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Use cases of an order's sagas: hold its amount, take it, let it go, pay it back.
 @Component
-public class PayOrders {
+public class PaymentService {
     // The names of the steps in `saga_step`.
     static final String AUTHORIZE = "authorize";
     static final String CAPTURE = "capture";
@@ -38,19 +38,19 @@ public class PayOrders {
     /// The reasons for which a capture is declined, and an authorization never.
     static final Set<String> CAPTURE_REFUSALS = Set.of("NOT_AUTHORIZED", "PAYMENT_DELETED");
 
-    private static final Logger LOG = LoggerFactory.getLogger(PayOrders.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentService.class);
 
-    private final Credits credits;
-    private final Payments payments;
+    private final CreditRepository credits;
+    private final PaymentRepository payments;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final CreditSettings settings;
     private final Expiry expiry;
     private final Clock clock;
 
-    PayOrders(
-            Credits credits,
-            Payments payments,
+    PaymentService(
+            CreditRepository credits,
+            PaymentRepository payments,
             SagaSteps steps,
             Outbox outbox,
             CreditSettings settings,
@@ -96,7 +96,7 @@ public class PayOrders {
         add(sagaId, orderId, userId, amountCents, State.AUTHORIZED);
         credit.authorize(amountCents);
         outbox.append(credit.changed());
-        tell("authorized", amountCents);
+        logAfterCommit("authorized", amountCents);
         return new PaymentAuthorized(sagaId, orderId, amountCents);
     }
 
@@ -131,7 +131,7 @@ public class PayOrders {
         switch (payment.state()) {
             case AUTHORIZED -> {
                 change(payment, State.CAPTURED, Credit::capture);
-                tell("captured", payment.amountCents());
+                logAfterCommit("captured", payment.amountCents());
             }
             case CAPTURED, REFUNDED -> LOG.atDebug().log("it was captured before");
             case DECLINED, VOIDED -> {
@@ -144,25 +144,25 @@ public class PayOrders {
 
     /// Compensation: afterwards nothing is held for the order, and nothing will be.
     @Transactional
-    public void cancel(UUID sagaId, UUID orderId) {
-        steps.executeOnce(sagaId, VOID, PaymentReply.class, () -> cancelOnce(sagaId, orderId));
+    public void voidPayment(UUID sagaId, UUID orderId) {
+        steps.executeOnce(sagaId, VOID, PaymentReply.class, () -> voidOnce(sagaId, orderId));
     }
 
-    private PaymentReply cancelOnce(UUID sagaId, UUID orderId) {
+    private PaymentReply voidOnce(UUID sagaId, UUID orderId) {
         var payment = payments.findForUpdate(orderId);
         if (payment.isEmpty()) {
             add(sagaId, orderId, "", 0, State.VOIDED);
         } else {
-            letGo(payment.get());
+            releaseAuthorization(payment.get());
         }
         return new PaymentVoided(sagaId, orderId);
     }
 
-    private void letGo(Payment payment) {
+    private void releaseAuthorization(Payment payment) {
         switch (payment.state()) {
             case AUTHORIZED -> {
                 change(payment, State.VOIDED, Credit::release);
-                tell("voided", payment.amountCents());
+                logAfterCommit("voided", payment.amountCents());
             }
             case DECLINED, VOIDED -> LOG.atDebug().log("nothing to void");
             case CAPTURED, REFUNDED ->
@@ -186,7 +186,7 @@ public class PayOrders {
         switch (payment.state()) {
             case CAPTURED -> {
                 change(payment, State.REFUNDED, Credit::refund);
-                tell("refunded", payment.amountCents());
+                logAfterCommit("refunded", payment.amountCents());
             }
             case REFUNDED -> LOG.atDebug().log("it was refunded before");
             case AUTHORIZED -> throw new EarlyMessageException("order %s has no capture yet".formatted(orderId));
@@ -217,11 +217,11 @@ public class PayOrders {
     private void change(Payment payment, State next, ObjLongConsumer<Credit> change) {
         var credit = credits.findForUpdate(payment.userId(), settings.defaultCredit());
         change.accept(credit, payment.amountCents());
-        payment.become(next, clock.instant());
+        payment.transitionTo(next, clock.instant());
         outbox.append(credit.changed());
     }
 
-    private static void tell(String what, long amountCents) {
+    private static void logAfterCommit(String what, long amountCents) {
         AfterCommit.run(
                 () -> LOG.atInfo().addKeyValue("amountCents", amountCents).log("{} {}", what, money(amountCents)));
     }
