@@ -6,8 +6,8 @@ import io.highwater.ledger.SagaRepair;
 import io.highwater.ledger.server.Ledger;
 import io.highwater.ledger.server.Selection;
 import io.highwater.orchestrator.order.OrderSaga;
-import io.highwater.orchestrator.order.RepairSaga;
 import io.highwater.orchestrator.order.ReturnSaga;
+import io.highwater.orchestrator.order.SagaRepairService;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.saga.SagaRecovery;
 import io.highwater.saga.Sagas;
@@ -20,12 +20,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The sagas of orders and of returns, as `./highwater reconcile` reads and repairs them.
 @Configuration(proxyBeanMethods = false)
-class SagaLedgers {
+class LedgerConfiguration {
     private final JdbcClient jdbc;
     private final SagaViews views;
     private final Expiry expiry;
 
-    SagaLedgers(JdbcClient jdbc, SagaViews views, Expiry highwaterSagaExpiry) {
+    LedgerConfiguration(JdbcClient jdbc, SagaViews views, Expiry highwaterSagaExpiry) {
         this.jdbc = jdbc;
         this.views = views;
         this.expiry = highwaterSagaExpiry;
@@ -37,7 +37,7 @@ class SagaLedgers {
                 LedgerType.ORDER_SAGAS,
                 selection -> read(OrderSaga.TYPE, selection),
                 expiry::keptSince,
-                new RepairSaga(sagas, views, recovery)::ofOrder);
+                new SagaRepairService(sagas, views, recovery)::ofOrder);
     }
 
     @Bean
@@ -46,7 +46,7 @@ class SagaLedgers {
                 LedgerType.RETURN_SAGAS,
                 selection -> read(ReturnSaga.TYPE, selection),
                 expiry::keptSince,
-                new RepairSaga(sagas, views, recovery)::ofReturn);
+                new SagaRepairService(sagas, views, recovery)::ofReturn);
     }
 
     private List<SagaEntry> read(String type, Selection selection) {
@@ -59,7 +59,9 @@ class SagaLedgers {
         return selection.read(jdbc, query, "text", SagaEntry.class).stream()
                 .map(row -> SagaStatus.valueOf(row.state()).isFinal()
                         ? row
-                        : views.get(type, row.key()).map(RepairSaga::entryOf).orElse(row))
+                        : views.get(type, row.key())
+                                .map(SagaRepairService::entryOf)
+                                .orElse(row))
                 .toList();
     }
 }

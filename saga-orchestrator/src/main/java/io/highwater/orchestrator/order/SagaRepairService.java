@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 
 /// Use cases of a reconciliation, for the saga of an order and that of its return. Each returns whether it has changed
 /// something.
-public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
+public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recovery) {
     /// What the messages of a repair say about a saga of one type.
     private record Facts(String type, Optional<?> startData, Failure failure, boolean hasEnded) {
         Object data() {
@@ -111,11 +111,12 @@ public record RepairSaga(Sagas sagas, SagaViews views, SagaRecovery recovery) {
     }
 
     private boolean rebuild(SagaRepair repair, Facts facts, String operator, String reason) {
-        var messages = repair.messages().stream().map(RepairSaga::envelopeOf).toList();
+        var messages =
+                repair.messages().stream().map(SagaRepairService::envelopeOf).toList();
         var logged = new LoggedSaga(
                 repair.sagaId().orElseThrow(), facts.type(), repair.key(), facts.data(), messages, facts.failure());
         // A saga that has moved since the check may know more than these messages, but not if they have its end.
-        Predicate<Optional<StoredSaga>> expected = stored -> stored.map(RepairSaga::entryOf)
+        Predicate<Optional<StoredSaga>> expected = stored -> stored.map(SagaRepairService::entryOf)
                         .equals(repair.from())
                 || (facts.hasEnded()
                         && stored.filter(it -> !it.state().status().isFinal()).isPresent());
