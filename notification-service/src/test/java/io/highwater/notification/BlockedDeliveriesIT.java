@@ -104,7 +104,7 @@ class BlockedDeliveriesIT {
     }
 
     private void putOff() {
-        processes.deliveries().putOffBlocked(new String[] {"PUSH"}, Instant.now(), Instant.now(), 2_000);
+        processes.deliveries().postponeBlocked(new String[] {"PUSH"}, Instant.now(), Instant.now(), 2_000);
     }
 
     private int notDue() {

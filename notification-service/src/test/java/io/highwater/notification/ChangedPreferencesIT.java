@@ -7,11 +7,11 @@ import static io.highwater.notification.Interleavings.inTransactionBeside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.DeliveryReports;
+import io.highwater.notification.channel.DeliveryReceiptListener;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.Contact;
-import io.highwater.notification.preferences.PreferenceStore;
+import io.highwater.notification.preferences.PreferenceRepository;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -161,7 +161,7 @@ class ChangedPreferencesIT {
         var sms = user.sql("SELECT id FROM delivery WHERE user_id = :user")
                 .query(UUID.class)
                 .single();
-        processes.ofWorker(DeliveryReports.class).heard(sms, 1, new SendResult.Permanent("no such number"));
+        processes.ofWorker(DeliveryReceiptListener.class).onReceipt(sms, 1, new SendResult.Permanent("no such number"));
 
         user.awaitDeliveries("SMS SENT");
         user.assertReceivedAt(user.newNumber);
@@ -175,7 +175,7 @@ class ChangedPreferencesIT {
 
         inTransactionBeside(() -> {
             var corrected = Choices.of(Map.of(Channel.SMS, new Contact(true, user.newNumber)));
-            processes.ofWorker(PreferenceStore.class).save(user.id, corrected);
+            processes.ofWorker(PreferenceRepository.class).save(user.id, corrected);
             return blocked(user::orders);
         });
         user.awaitDeliveries("SMS DEAD_LETTERED injected: refused, at the former address");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.orders.OrderConfirmed;
+import io.highwater.notification.channel.AddressMasker;
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.Masked;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -111,7 +111,7 @@ final class Customer {
     void assertReceivedAt(String... addresses) {
         assertThat(received("address"))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(addresses)
-                        .map(address -> Masked.address(channelOf(address), address))
+                        .map(address -> AddressMasker.address(channelOf(address), address))
                         .toList());
     }
 }

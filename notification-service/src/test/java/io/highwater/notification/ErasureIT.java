@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.orders.OrderShipped;
-import io.highwater.notification.channel.DeliveryReports;
+import io.highwater.notification.channel.DeliveryReceiptListener;
 import io.highwater.notification.channel.SendResult;
-import io.highwater.notification.preferences.ChangedMeanwhileException;
-import io.highwater.notification.preferences.PreferenceStore;
-import io.highwater.notification.preferences.UserPreferences;
+import io.highwater.notification.preferences.PreferenceRepository;
+import io.highwater.notification.preferences.PreferenceService;
+import io.highwater.notification.preferences.VersionConflictException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -118,7 +118,7 @@ class ErasureIT {
         user.chooses(channels(user.number));
 
         inTransactionBeside(() -> {
-            processes.ofWorker(PreferenceStore.class).erase(user.id, Instant.now());
+            processes.ofWorker(PreferenceRepository.class).erase(user.id, Instant.now());
             return blocked(user::orders);
         });
 
@@ -135,7 +135,9 @@ class ErasureIT {
             var sms = user.sql("SELECT id FROM delivery WHERE user_id = :user")
                     .query(UUID.class)
                     .single();
-            processes.ofWorker(DeliveryReports.class).heard(sms, 1, new SendResult.Permanent("no such number"));
+            processes
+                    .ofWorker(DeliveryReceiptListener.class)
+                    .onReceipt(sms, 1, new SendResult.Permanent("no such number"));
             return blocked(this::erase);
         });
 
@@ -157,7 +159,7 @@ class ErasureIT {
                     .query()
                     .listOfRows();
             var order = blocked(user::orders);
-            processes.ofWorker(UserPreferences.class).erase(user.id, _ -> true);
+            processes.ofWorker(PreferenceService.class).erase(user.id, _ -> true);
             return order;
         });
 
@@ -181,8 +183,8 @@ class ErasureIT {
     void aRefusedErasureChangesNothing() {
         user.chooses(channels(user.number));
 
-        assertThatThrownBy(() -> processes.ofWorker(UserPreferences.class).erase(user.id, version -> version == 0))
-                .isInstanceOf(ChangedMeanwhileException.class);
+        assertThatThrownBy(() -> processes.ofWorker(PreferenceService.class).erase(user.id, version -> version == 0))
+                .isInstanceOf(VersionConflictException.class);
 
         assertThat(tablesWithData()).containsExactly("contact");
     }

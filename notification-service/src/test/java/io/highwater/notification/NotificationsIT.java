@@ -8,7 +8,7 @@ import io.highwater.contracts.orders.OrderPlaced;
 import io.highwater.contracts.orders.OrderRejected;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.notification.delivery.DeliveryViews.Filter;
+import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
 import io.highwater.testing.sql.Statements;
 import io.highwater.testing.sql.Trips;
 import io.micrometer.core.instrument.Counter;
@@ -435,7 +435,7 @@ class NotificationsIT {
         var older = processes.cache().find(user).orElseThrow();
         prefers("{}");
 
-        processes.cache().keep(older);
+        processes.cache().put(older);
 
         assertThat(processes.cache().find(user))
                 .hasValueSatisfying(

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
 import io.highwater.contracts.orders.OrderEvent;
-import io.highwater.notification.channel.standin.SentMessages;
-import io.highwater.notification.delivery.Deliveries;
-import io.highwater.notification.delivery.DeliveryViews;
-import io.highwater.notification.delivery.NotifyUser;
-import io.highwater.notification.delivery.TakeUpDeadLetter;
+import io.highwater.notification.channel.fake.SentMessageStore;
+import io.highwater.notification.delivery.DeliveryRepository;
+import io.highwater.notification.delivery.DeliveryViewRepository;
+import io.highwater.notification.delivery.messaging.DeadLetterListener;
+import io.highwater.notification.delivery.messaging.OrderEventListener;
 import io.highwater.notification.preferences.PreferenceCache;
-import io.highwater.notification.preferences.UserPreferences;
+import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.testing.Redis;
@@ -116,7 +116,7 @@ final class Processes implements AutoCloseable {
                 Topics.ORDERS_EVENTS,
                 0,
                 0);
-        inTransaction(() -> worker.getBean(NotifyUser.class).handle(event, envelope));
+        inTransaction(() -> worker.getBean(OrderEventListener.class).handle(event, envelope));
     }
 
     /// Lets the SQL of a test see what its transaction has done, and the transaction what that SQL does.
@@ -141,7 +141,7 @@ final class Processes implements AutoCloseable {
                 .query((row, _) -> {
                     if (relayed.add(row.getObject("id", UUID.class))) {
                         deadLetterWorker
-                                .getBean(TakeUpDeadLetter.class)
+                                .getBean(DeadLetterListener.class)
                                 .handle(json.readValue(row.getString("payload"), DeliveryFailed.class));
                     }
                     return true;
@@ -166,24 +166,24 @@ final class Processes implements AutoCloseable {
     }
 
     /// Without a Redis, so that the cache misses what is changed through it.
-    UserPreferences preferencesOfOtherInstance() {
-        return deadLetterWorker.getBean(UserPreferences.class);
+    PreferenceService preferencesOfOtherInstance() {
+        return deadLetterWorker.getBean(PreferenceService.class);
     }
 
-    Deliveries deliveries() {
-        return worker.getBean(Deliveries.class);
+    DeliveryRepository deliveries() {
+        return worker.getBean(DeliveryRepository.class);
     }
 
-    DeliveryViews views() {
-        return worker.getBean(DeliveryViews.class);
+    DeliveryViewRepository views() {
+        return worker.getBean(DeliveryViewRepository.class);
     }
 
     MeterRegistry meters() {
         return worker.getBean(MeterRegistry.class);
     }
 
-    SentMessages sentMessages() {
-        return worker.getBean(SentMessages.class);
+    SentMessageStore sentMessages() {
+        return worker.getBean(SentMessageStore.class);
     }
 
     /// Skips the test on a machine without Redis.

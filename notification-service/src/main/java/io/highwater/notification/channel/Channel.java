@@ -44,7 +44,7 @@ public enum Channel {
         if (accepts(written)) {
             return written;
         }
-        return this == SMS ? Written.phoneNumber(written) : Written.trimmed(written);
+        return this == SMS ? AddressNormalizer.phoneNumber(written) : AddressNormalizer.trimmed(written);
     }
 
     /// Whether `candidate` has the form of an address of this channel; this does not tell whether the address exists.

@@ -18,11 +18,11 @@ public interface Provider {
     SendResult send(OutboundMessage message);
 
     /// Asks whether an earlier attempt of this message went out.
-    LookUp lookUp(OutboundMessage message);
+    LookupResult lookUp(OutboundMessage message);
 
     /// Why no message can reach an address that has the form of the channel, for the user who enters it. Empty when one
     /// can, or when that is not known now.
-    default Optional<String> objectionTo(String address) {
+    default Optional<String> validationError(String address) {
         return Optional.empty();
     }
 

@@ -1,6 +1,6 @@
 package io.highwater.notification.delivery;
 
-import io.highwater.notification.channel.DeliveryReports;
+import io.highwater.notification.channel.DeliveryReceiptListener;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.delivery.Attempt.Outcome;
 import io.highwater.outbox.persistence.Aggregate;
@@ -43,7 +43,7 @@ public class Delivery extends Aggregate<UUID> {
     private UUID id;
 
     @Embedded
-    private Notice notice;
+    private Notification notification;
 
     @Enumerated(EnumType.STRING)
     private DeliveryStatus status;
@@ -58,7 +58,7 @@ public class Delivery extends Aggregate<UUID> {
     private Instant dueAt;
 
     /// How many attempts it had when it was last put off.
-    @SuppressWarnings("UnusedVariable") // Deliveries.endQuiet reads the column.
+    @SuppressWarnings("UnusedVariable") // DeliveryRepository.endQuietHours reads the column.
     private int putOffAfter;
 
     /// Attempts that do not count any more, because an operator sent the delivery on its way again.
@@ -81,53 +81,53 @@ public class Delivery extends Aggregate<UUID> {
     protected Delivery() {}
 
     /// A delivery that is due at once.
-    public Delivery(UUID id, Notice notice) {
+    public Delivery(UUID id, Notification notification) {
         this.id = id;
-        this.notice = notice;
+        this.notification = notification;
         this.status = DeliveryStatus.PENDING;
-        this.dueAt = notice.createdAt();
+        this.dueAt = notification.createdAt();
         this.history = new LinkedHashSet<>();
     }
 
     // ---- attempts
 
     /// Reserves it for one attempt.
-    void lease(Lease next) {
+    public void lease(Lease next) {
         cutOff = lease != null;
         lease = next;
     }
 
     /// Whether the lease before this one ran out without an outcome: its process ended, or lost the database for too
     /// long.
-    boolean wasCutOff() {
+    public boolean wasCutOff() {
         return cutOff;
     }
 
     /// The attempt was not made, and does not count.
-    void putOff(Instant until) {
+    public void postpone(Instant until) {
         dueAt = until;
         putOffAfter = attempts;
         lease = null;
     }
 
     /// The user has another address or language by now. No attempt was made, and the delivery stays due.
-    void update(Notice current) {
-        notice = current;
+    public void update(Notification current) {
+        notification = current;
         lease = null;
     }
 
     /// The user does not want it any more.
-    void drop(String reason, Instant now) {
+    public void drop(String reason, Instant now) {
         requireOpen();
         end(DeliveryStatus.UNDELIVERABLE, Outcome.PERMANENT, Attempt.DROPPED + reason, now);
     }
 
     /// The provider was only asked about the attempt in doubt. A refusal says nothing about the user's new address, so
     /// it just ends the doubt.
-    void onLookUp(SendResult result, Instant now, RetryPolicy retries) {
+    public void onLookUp(SendResult result, Instant now, RetryPolicy retries) {
         requireOpen();
         if (result instanceof SendResult.Permanent(String cause)) {
-            note(Outcome.RETRYABLE, cause, now);
+            addAttempt(Outcome.RETRYABLE, cause, now);
             dueAt = now;
         } else {
             on(result, now, retries);
@@ -145,20 +145,20 @@ public class Delivery extends Aggregate<UUID> {
             case SendResult.Misconfigured(String cause) ->
                 end(DeliveryStatus.PARKED, Outcome.MISCONFIGURED, OUR_SET_UP + cause, now);
             case SendResult.Retryable(String cause, Optional<Duration> retryAfter, Duration worthwhile) ->
-                later(Outcome.RETRYABLE, cause, retryAfter, worthwhile, now, retries);
+                retryLater(Outcome.RETRYABLE, cause, retryAfter, worthwhile, now, retries);
             case SendResult.Unknown(String cause, Duration settledAfter) ->
-                later(Outcome.UNKNOWN, cause, Optional.of(settledAfter), Duration.ZERO, now, retries);
+                retryLater(Outcome.UNKNOWN, cause, Optional.of(settledAfter), Duration.ZERO, now, retries);
         }
     }
 
     /// The provider reports on a message that it had taken. A failure is no better than a refusal, and either result
     /// ends a doubt. A report that overtakes the provider's answer ends the lease, so the answer is not stored.
     ///
-    /// @param attempt the one that sent the message, or [DeliveryReports#LATEST_ATTEMPT]
+    /// @param attempt the one that sent the message, or [DeliveryReceiptListener#LATEST_ATTEMPT]
     /// @return false when the report says nothing new, and the delivery stays as it is
-    public boolean onReport(int attempt, SendResult result, Instant now, RetryPolicy retries) {
+    public boolean onReceipt(int attempt, SendResult result, Instant now, RetryPolicy retries) {
         var latest = lease == null ? attempts : attempts + 1;
-        var reported = attempt == DeliveryReports.LATEST_ATTEMPT ? latest : attempt;
+        var reported = attempt == DeliveryReceiptListener.LATEST_ATTEMPT ? latest : attempt;
         if (!isNews(reported, result)) {
             return false;
         }
@@ -195,7 +195,7 @@ public class Delivery extends Aggregate<UUID> {
     /// @param settledAfter how long until the provider can tell whether the message went out
     public void onCutOff(Instant now, Duration settledAfter, RetryPolicy retries) {
         requireOpen();
-        note(Outcome.UNKNOWN, "cut off before the outcome was stored", now);
+        addAttempt(Outcome.UNKNOWN, "cut off before the outcome was stored", now);
         dueAt = now.plus(settledAfter);
         if (status == DeliveryStatus.RETRYING && retries.isLast(attempts - forgiven)) {
             status = DeliveryStatus.PARKED;
@@ -203,28 +203,29 @@ public class Delivery extends Aggregate<UUID> {
     }
 
     private void end(DeliveryStatus end, Outcome outcome, String cause, Instant now) {
-        note(outcome, cause, now);
+        addAttempt(outcome, cause, now);
         status = end;
     }
 
-    private void later(
+    private void retryLater(
             Outcome outcome,
             String cause,
             Optional<Duration> retryAfter,
             Duration worthwhile,
             Instant now,
             RetryPolicy retries) {
-        note(outcome, cause, now);
+        addAttempt(outcome, cause, now);
         var counted = attempts - forgiven;
         dueAt = now.plus(retries.waitAfter(counted, retryAfter));
         if (status == DeliveryStatus.PENDING) {
             status = DeliveryStatus.DEAD_LETTERED;
-        } else if (retries.isLast(counted) && !now.isBefore(notice.createdAt().plus(worthwhile))) {
+        } else if (retries.isLast(counted)
+                && !now.isBefore(notification.createdAt().plus(worthwhile))) {
             status = DeliveryStatus.PARKED;
         }
     }
 
-    private void note(Outcome outcome, String cause, Instant now) {
+    private void addAttempt(Outcome outcome, String cause, Instant now) {
         if (attempts == 0) {
             history = new LinkedHashSet<>(); // JPA would read the stored set, which is empty, before it adds to it.
         }
@@ -245,7 +246,7 @@ public class Delivery extends Aggregate<UUID> {
     /// Takes the dead letter into the worker's care.
     ///
     /// @return false when it is none any more, and stays as it is
-    boolean takeUp(Instant due) {
+    public boolean scheduleRetry(Instant due) {
         if (status != DeliveryStatus.DEAD_LETTERED) {
             return false;
         }
@@ -261,8 +262,8 @@ public class Delivery extends Aggregate<UUID> {
         return id;
     }
 
-    public Notice notice() {
-        return notice;
+    public Notification notification() {
+        return notification;
     }
 
     public DeliveryStatus status() {
@@ -286,7 +287,7 @@ public class Delivery extends Aggregate<UUID> {
         return List.copyOf(history);
     }
 
-    Optional<Lease> lease() {
+    public Optional<Lease> lease() {
         return Optional.ofNullable(lease);
     }
 }

@@ -13,7 +13,7 @@ public record RetryPolicy(int maxAttempts, Backoff backoff, RandomGenerator rand
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
     /// For what is worth more than the usual attempts: a greylist lets a message pass after minutes or hours.
-    private static final Backoff PATIENT = new Backoff(Duration.ofMinutes(10), Duration.ofHours(2));
+    private static final Backoff SLOW_BACKOFF = new Backoff(Duration.ofMinutes(10), Duration.ofHours(2));
 
     public RetryPolicy {
         if (maxAttempts < 1) {
@@ -27,7 +27,9 @@ public record RetryPolicy(int maxAttempts, Backoff backoff, RandomGenerator rand
 
     /// The wait after `attempt` attempts: the backoff, or longer when the provider asked for it.
     Duration waitAfter(int attempt, Optional<Duration> retryAfter) {
-        var wait = isLast(attempt) ? PATIENT.after(attempt - maxAttempts + 1, random) : backoff.after(attempt, random);
+        var wait = isLast(attempt)
+                ? SLOW_BACKOFF.after(attempt - maxAttempts + 1, random)
+                : backoff.after(attempt, random);
         var asked = retryAfter.orElse(Duration.ZERO);
         var bounded = asked.compareTo(LONGEST_RETRY_AFTER) < 0 ? asked : LONGEST_RETRY_AFTER;
         return wait.compareTo(bounded) < 0 ? bounded : wait;

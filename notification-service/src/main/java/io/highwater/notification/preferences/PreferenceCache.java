@@ -8,5 +8,5 @@ public interface PreferenceCache {
     Optional<Preferences> find(String userId);
 
     /// Keeps a copy, unless a newer version is there already.
-    void keep(Preferences preferences);
+    void put(Preferences preferences);
 }

@@ -29,7 +29,7 @@ public record Preferences(String userId, long version, Choices choices) {
     }
 
     /// Why the user does not want to hear of this event on this channel; empty when it is welcome.
-    public Optional<String> objectionTo(String event, Channel channel) {
+    public Optional<String> optOutReason(String event, Channel channel) {
         if (!wants(event)) {
             return Optional.of("the user has opted out of " + event);
         }

@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(TemplateSettings.class)
 class TemplateConfiguration {
     @Bean
-    Templates templates(TemplateSettings settings) {
-        return new Templates(TemplateFiles.read(settings));
+    TemplateRenderer templates(TemplateSettings settings) {
+        return new TemplateRenderer(TemplateLoader.read(settings));
     }
 }

@@ -80,6 +80,6 @@ class ChannelTest {
         "PUSH, abc, ***bc",
     })
     void addressesAreMasked(Channel channel, String address, String masked) {
-        assertThat(Masked.address(channel, address)).isEqualTo(masked);
+        assertThat(AddressMasker.address(channel, address)).isEqualTo(masked);
     }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.delivery.Attempt.Outcome;
-import io.highwater.notification.template.Text;
+import io.highwater.notification.delivery.dispatch.AttemptLogger;
+import io.highwater.notification.template.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,10 +48,10 @@ class DeliveryTest {
     void theLogSaysWhatFollowsAFailedAttempt() {
         var slowDown = new SendResult.Retryable("busy", Optional.of(Duration.ofSeconds(20)), Duration.ZERO);
 
-        assertThat(AttemptLog.lastAttempt(on(pending(), slowDown)))
+        assertThat(AttemptLogger.lastAttempt(on(pending(), slowDown)))
                 .containsPattern("failed .busy., dead-lettered, next try in 2\\d\\.\\d s$");
-        assertThat(AttemptLog.lastAttempt(on(retrying(1), SILENT))).contains("is in doubt (silent), next try in");
-        assertThat(AttemptLog.lastAttempt(on(retrying(2), BUSY))).endsWith("failed (busy), parked for an operator");
+        assertThat(AttemptLogger.lastAttempt(on(retrying(1), SILENT))).contains("is in doubt (silent), next try in");
+        assertThat(AttemptLogger.lastAttempt(on(retrying(2), BUSY))).endsWith("failed (busy), parked for an operator");
     }
 
     @Test
@@ -123,7 +124,7 @@ class DeliveryTest {
         var sentAgain = on(onReport(sent(), BUSY), new SendResult.Sent("second"));
 
         assertThat(onReport(sentAgain, BUSY).status()).isEqualTo(DeliveryStatus.SENT);
-        assertThat(sentAgain.onReport(3, BUSY, NOW, retries)).isTrue();
+        assertThat(sentAgain.onReceipt(3, BUSY, NOW, retries)).isTrue();
     }
 
     @Test
@@ -139,7 +140,7 @@ class DeliveryTest {
     void aReportDoesNotTakeAParkedDeliveryFromItsOperator() {
         var parked = on(retrying(2), SILENT);
 
-        parked.onReport(3, new SendResult.Retryable("queue", Optional.empty(), Duration.ofHours(10)), NOW, retries);
+        parked.onReceipt(3, new SendResult.Retryable("queue", Optional.empty(), Duration.ofHours(10)), NOW, retries);
 
         assertThat(parked.status()).isEqualTo(DeliveryStatus.PARKED);
         assertThat(parked.inDoubt()).isFalse();
@@ -160,7 +161,7 @@ class DeliveryTest {
         assertThat(doubtful.status()).isEqualTo(DeliveryStatus.DEAD_LETTERED);
         assertThat(doubtful.inDoubt()).isTrue();
 
-        doubtful.takeUp(NOW);
+        doubtful.scheduleRetry(NOW);
         assertThat(on(doubtful, BUSY).inDoubt()).isFalse();
     }
 
@@ -227,7 +228,7 @@ class DeliveryTest {
         var delivery = pending();
         delivery.lease(lease());
 
-        delivery.putOff(NOW.plusSeconds(1));
+        delivery.postpone(NOW.plusSeconds(1));
 
         assertThat(delivery.attempts()).isZero();
         assertThat(delivery.lease()).isEmpty();
@@ -263,7 +264,7 @@ class DeliveryTest {
     }
 
     private Delivery onReport(Delivery delivery, SendResult result) {
-        delivery.onReport(1, result, NOW, retries);
+        delivery.onReceipt(1, result, NOW, retries);
         return delivery;
     }
 
@@ -279,7 +280,7 @@ class DeliveryTest {
     /// After so many failed attempts.
     private Delivery retrying(int attempts) {
         var delivery = on(pending(), BUSY);
-        delivery.takeUp(NOW);
+        delivery.scheduleRetry(NOW);
         IntStream.range(1, attempts).forEach(_ -> on(delivery, BUSY));
         return delivery;
     }
@@ -287,7 +288,7 @@ class DeliveryTest {
     private static Delivery pending() {
         return new Delivery(
                 new UUID(0, 1),
-                new Notice(
+                new Notification(
                         "event",
                         "OrderShipped.v1",
                         "",
@@ -295,7 +296,7 @@ class DeliveryTest {
                         "alice",
                         Channel.SMS,
                         "+15550000100",
-                        new Text("subject", "body", "en"),
+                        new MessageText("subject", "body", "en"),
                         "",
                         NOW));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.orders.OrderConfirmed;
-import io.highwater.notification.channel.http.SingleCall;
+import io.highwater.notification.channel.http.SingleAttemptHttpClient;
 import io.highwater.notification.faults.LocalProviders.Taken;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -141,7 +141,7 @@ class ProviderFaultsIT {
         var mac = Mac.getInstance("HmacSHA1");
         mac.init(new SecretKeySpec(authToken.getBytes(UTF_8), "HmacSHA1"));
         var signed = sms.report() + "ErrorCode30005MessageSid" + sms.id() + "MessageStatusundelivered";
-        var request = HttpRequest.newBuilder(SingleCall.at(processes.uri(), URI.create(sms.report())))
+        var request = HttpRequest.newBuilder(SingleAttemptHttpClient.at(processes.uri(), URI.create(sms.report())))
                 .header("X-Twilio-Signature", Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(UTF_8))))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString("MessageSid=" + sms.id() + "&MessageStatus=undelivered&ErrorCode=30005"))

@@ -12,13 +12,13 @@ import com.google.firebase.messaging.FirebaseMessagingException;
 import com.google.firebase.messaging.Message;
 import com.google.firebase.messaging.Notification;
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.LookUp;
+import io.highwater.notification.channel.LookupResult;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.channel.http.FailedCallException;
-import io.highwater.notification.channel.http.HttpResults;
-import io.highwater.notification.channel.http.SingleCall;
+import io.highwater.notification.channel.http.HttpErrorClassifier;
+import io.highwater.notification.channel.http.SingleAttemptHttpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,8 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class FcmProvider implements Provider {
     private final FirebaseMessaging messaging;
 
-    public FcmProvider(JsonMapper json, HttpResults results, FcmSettings settings) {
-        var http = new FcmHttp(settings.baseUrl(), new SingleCall(results, new FcmRefusals(json)));
+    public FcmProvider(JsonMapper json, HttpErrorClassifier results, FcmSettings settings) {
+        var http = new FcmHttpTransport(
+                settings.baseUrl(), new SingleAttemptHttpClient(results, new FcmErrorClassifier(json)));
         var options = FirebaseOptions.builder()
                 .setCredentials(credentials(settings, http))
                 .setHttpTransport(http)
@@ -41,7 +42,7 @@ public final class FcmProvider implements Provider {
                 FirebaseMessaging.getInstance(FirebaseApp.initializeApp(options, "highwater-" + UUID.randomUUID()));
     }
 
-    private static GoogleCredentials credentials(FcmSettings settings, FcmHttp http) {
+    private static GoogleCredentials credentials(FcmSettings settings, FcmHttpTransport http) {
         try (var file = Files.newInputStream(settings.serviceAccount())) {
             return GoogleCredentials.fromStream(file, () -> http);
         } catch (IOException e) {
@@ -84,8 +85,8 @@ public final class FcmProvider implements Provider {
 
     /// FCM keeps no list that could be asked; push is sent again instead.
     @Override
-    public LookUp lookUp(OutboundMessage message) {
-        return new LookUp.CannotTell("FCM does not tell");
+    public LookupResult lookUp(OutboundMessage message) {
+        return new LookupResult.CannotTell("FCM does not tell");
     }
 
     @SuppressWarnings("deprecation") // Addresses are registration tokens, not yet installation ids.

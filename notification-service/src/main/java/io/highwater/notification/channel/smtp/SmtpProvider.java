@@ -1,7 +1,7 @@
 package io.highwater.notification.channel.smtp;
 
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.LookUp;
+import io.highwater.notification.channel.LookupResult;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.SendResult;
@@ -52,7 +52,9 @@ public final class SmtpProvider implements Provider {
             way.send(mail(way.createMimeMessage(), recipient, message));
             return new SendResult.Sent(messageId(message));
         } catch (MailException e) {
-            return SmtpResults.isAfterMessage(e) ? new SendResult.Sent(messageId(message)) : SmtpResults.of(e);
+            return SmtpErrorClassifier.isAfterMessage(e)
+                    ? new SendResult.Sent(messageId(message))
+                    : SmtpErrorClassifier.of(e);
         } catch (AddressException _) {
             return new SendResult.Permanent("not an e-mail address");
         } catch (MessagingException _) {
@@ -62,8 +64,8 @@ public final class SmtpProvider implements Provider {
 
     /// SMTP cannot be asked; e-mail is sent again instead.
     @Override
-    public LookUp lookUp(OutboundMessage message) {
-        return new LookUp.CannotTell("SMTP does not tell");
+    public LookupResult lookUp(OutboundMessage message) {
+        return new LookupResult.CannotTell("SMTP does not tell");
     }
 
     @Override
@@ -72,7 +74,7 @@ public final class SmtpProvider implements Provider {
     }
 
     @Override
-    public Optional<String> objectionTo(String address) {
+    public Optional<String> validationError(String address) {
         return MailAddress.of(address).isAscii() || international.isPossible()
                 ? Optional.empty()
                 : Optional.of("must have only letters without accents before the @: our mail server takes no others");

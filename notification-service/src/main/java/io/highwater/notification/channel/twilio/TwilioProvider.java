@@ -5,13 +5,13 @@ import com.twilio.http.TwilioRestClient;
 import com.twilio.rest.api.v2010.account.Message;
 import com.twilio.type.PhoneNumber;
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.LookUp;
+import io.highwater.notification.channel.LookupResult;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.Provider;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.channel.http.FailedCallException;
-import io.highwater.notification.channel.http.HttpResults;
-import io.highwater.notification.channel.http.SingleCall;
+import io.highwater.notification.channel.http.HttpErrorClassifier;
+import io.highwater.notification.channel.http.SingleAttemptHttpClient;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.stream.StreamSupport;
@@ -28,10 +28,10 @@ public final class TwilioProvider implements Provider {
     private final TwilioRestClient client;
     private final TwilioSettings settings;
 
-    public TwilioProvider(JsonMapper json, HttpResults results, TwilioSettings settings) {
-        var call = new SingleCall(results, new TwilioRefusals(json));
+    public TwilioProvider(JsonMapper json, HttpErrorClassifier results, TwilioSettings settings) {
+        var call = new SingleAttemptHttpClient(results, new TwilioErrorClassifier(json));
         this.client = new TwilioRestClient.Builder(settings.accountSid(), settings.authToken())
-                .httpClient(new TwilioHttp(settings.baseUrl(), call))
+                .httpClient(new TwilioHttpClient(settings.baseUrl(), call))
                 .build();
         this.settings = settings;
     }
@@ -52,7 +52,7 @@ public final class TwilioProvider implements Provider {
             var creator = Message.creator(
                     new PhoneNumber(message.address()), new PhoneNumber(settings.from()), message.body());
             settings.reportsOn(message).ifPresent(creator::setStatusCallback);
-            return TwilioStatuses.resultOf(creator.create(client));
+            return TwilioStatusMapper.resultOf(creator.create(client));
         } catch (FailedCallException e) {
             return e.result();
         } catch (TwilioException _) { // accepted, in words that the SDK does not understand
@@ -63,7 +63,7 @@ public final class TwilioProvider implements Provider {
     /// Reads the list from its newest message back to the time when the delivery was made. Twilio can select by the
     /// date of sending, but a message that still waits for it has none.
     @Override
-    public LookUp lookUp(OutboundMessage message) {
+    public LookupResult lookUp(OutboundMessage message) {
         var from = message.createdAt().minus(CLOCKS_APART);
         try {
             var sent = Message.reader()
@@ -73,11 +73,12 @@ public final class TwilioProvider implements Provider {
             var copies = StreamSupport.stream(sent.spliterator(), false)
                     .takeWhile(candidate -> candidate.getDateCreated() == null
                             || !candidate.getDateCreated().toInstant().isBefore(from))
-                    .filter(candidate -> !TwilioStatuses.isInbound(candidate) && isCopy(message, candidate.getBody()))
-                    .map(TwilioStatuses::resultOf);
+                    .filter(candidate ->
+                            !TwilioStatusMapper.isInbound(candidate) && isCopy(message, candidate.getBody()))
+                    .map(TwilioStatusMapper::resultOf);
             return verdictOn(copies.iterator());
         } catch (FailedCallException | TwilioException e) {
-            return new LookUp.CannotTell(e.getClass().getSimpleName());
+            return new LookupResult.CannotTell(e.getClass().getSimpleName());
         }
     }
 
@@ -87,15 +88,15 @@ public final class TwilioProvider implements Provider {
     }
 
     /// One copy that has not failed is enough, and no further page is read. Otherwise the newest failure counts.
-    private static LookUp verdictOn(Iterator<SendResult> copies) {
-        LookUp verdict = new LookUp.NotFound();
+    private static LookupResult verdictOn(Iterator<SendResult> copies) {
+        LookupResult verdict = new LookupResult.NotFound();
         while (copies.hasNext()) {
             var copy = copies.next();
             if (copy instanceof SendResult.Sent(String reference)) {
-                return new LookUp.Found(reference);
+                return new LookupResult.Found(reference);
             }
-            if (verdict instanceof LookUp.NotFound) {
-                verdict = new LookUp.Failed(copy);
+            if (verdict instanceof LookupResult.NotFound) {
+                verdict = new LookupResult.Failed(copy);
             }
         }
         return verdict;

@@ -15,7 +15,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 /// @param baseUrl        for an emulator or a regional endpoint
 /// @param accountSid     starts with `AC`
 /// @param from           the sending number, E.164
-/// @param statusCallback where Twilio reaches [TwilioReports] of this service, as in
+/// @param statusCallback where Twilio reaches [TwilioStatusCallbackController] of this service, as in
 ///                       `https://shop.example/providers/sms/reports`; absent: what Twilio takes counts as delivered
 /// @param listLag        how far the account's list of messages may be behind
 @ConfigurationProperties("highwater.notification.channels.twilio")

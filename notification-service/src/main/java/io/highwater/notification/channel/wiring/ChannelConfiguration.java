@@ -2,13 +2,13 @@ package io.highwater.notification.channel.wiring;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.channel.Provider;
+import io.highwater.notification.channel.fake.FakeProvider;
+import io.highwater.notification.channel.fake.FaultRegistry;
+import io.highwater.notification.channel.fake.SentMessageStore;
 import io.highwater.notification.channel.fcm.FcmProvider;
-import io.highwater.notification.channel.guard.GuardSettings;
-import io.highwater.notification.channel.http.HttpResults;
+import io.highwater.notification.channel.http.HttpErrorClassifier;
+import io.highwater.notification.channel.resilience.ResilienceSettings;
 import io.highwater.notification.channel.smtp.SmtpProvider;
-import io.highwater.notification.channel.standin.Faults;
-import io.highwater.notification.channel.standin.SentMessages;
-import io.highwater.notification.channel.standin.StandInProvider;
 import io.highwater.notification.channel.twilio.TwilioProvider;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
@@ -22,44 +22,46 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// One provider per channel.
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ChannelSettings.class, GuardSettings.class})
+@EnableConfigurationProperties({ChannelSettings.class, ResilienceSettings.class})
 class ChannelConfiguration {
     @Bean
-    Faults faults(JdbcClient jdbc, ChannelSettings settings, Clock clock) {
-        return new Faults(jdbc, settings.faults(), clock);
+    FaultRegistry faults(JdbcClient jdbc, ChannelSettings settings, Clock clock) {
+        return new FaultRegistry(jdbc, settings.faults(), clock);
     }
 
     @Bean
-    SentMessages sentMessages(JdbcClient jdbc, Clock clock) {
-        return new SentMessages(jdbc, clock);
+    SentMessageStore sentMessages(JdbcClient jdbc, Clock clock) {
+        return new SentMessageStore(jdbc, clock);
     }
 
     @Bean
-    Provider pushProvider(ChannelSettings settings, StandIns standIns, JsonMapper json, Clock clock) {
+    Provider pushProvider(ChannelSettings settings, FakeProviderFactory fakes, JsonMapper json, Clock clock) {
         var fcm = settings.fcm();
-        return fcm == null ? standIns.of(Channel.PUSH) : new FcmProvider(json, new HttpResults(clock), fcm);
+        return fcm == null ? fakes.of(Channel.PUSH) : new FcmProvider(json, new HttpErrorClassifier(clock), fcm);
     }
 
     @Bean
-    Provider smsProvider(ChannelSettings settings, StandIns standIns, JsonMapper json, Clock clock) {
+    Provider smsProvider(ChannelSettings settings, FakeProviderFactory fakes, JsonMapper json, Clock clock) {
         var twilio = settings.twilio();
-        return twilio == null ? standIns.of(Channel.SMS) : new TwilioProvider(json, new HttpResults(clock), twilio);
+        return twilio == null
+                ? fakes.of(Channel.SMS)
+                : new TwilioProvider(json, new HttpErrorClassifier(clock), twilio);
     }
 
     @Bean
-    Provider emailProvider(ChannelSettings settings, StandIns standIns, ObjectProvider<JavaMailSender> mail) {
+    Provider emailProvider(ChannelSettings settings, FakeProviderFactory fakes, ObjectProvider<JavaMailSender> mail) {
         var sender = mail.getIfAvailable();
-        return sender == null ? standIns.of(Channel.EMAIL) : new SmtpProvider(sender, settings.emailFrom());
+        return sender == null ? fakes.of(Channel.EMAIL) : new SmtpProvider(sender, settings.emailFrom());
     }
 
     @Bean
-    StandIns standIns(Faults faults, SentMessages sent) {
-        return channel -> new StandInProvider(channel, faults, sent, RandomGenerator.getDefault());
+    FakeProviderFactory fakeProviderFactory(FaultRegistry faults, SentMessageStore sent) {
+        return channel -> new FakeProvider(channel, faults, sent, RandomGenerator.getDefault());
     }
 
     /// Makes stand-ins.
     @FunctionalInterface
-    interface StandIns {
+    interface FakeProviderFactory {
         Provider of(Channel channel);
     }
 }

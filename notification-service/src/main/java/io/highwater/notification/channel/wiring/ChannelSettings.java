@@ -1,7 +1,7 @@
 package io.highwater.notification.channel.wiring;
 
+import io.highwater.notification.channel.fake.Fault;
 import io.highwater.notification.channel.fcm.FcmSettings;
-import io.highwater.notification.channel.standin.Fault;
 import io.highwater.notification.channel.twilio.TwilioSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.highwater.notification.delivery.web;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.notification.delivery.DeliveryViews.Filter;
+import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Texts;
 import io.highwater.outbox.web.UserIds;

@@ -2,12 +2,12 @@ package io.highwater.notification.delivery.web;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.notification.delivery.DeliveryViews;
-import io.highwater.notification.delivery.Redrive;
-import io.highwater.notification.delivery.RedriveDeadLetters;
-import io.highwater.notification.delivery.RedriveDeadLetters.Outcome;
-import io.highwater.notification.delivery.RedriveDeadLetters.Refusal;
-import io.highwater.notification.delivery.Redrives;
+import io.highwater.notification.delivery.DeliveryViewRepository;
+import io.highwater.notification.delivery.deadletter.Redrive;
+import io.highwater.notification.delivery.deadletter.RedriveRepository;
+import io.highwater.notification.delivery.deadletter.RedriveService;
+import io.highwater.notification.delivery.deadletter.RedriveService.Outcome;
+import io.highwater.notification.delivery.deadletter.RedriveService.Refusal;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.web.RefusedRequestException;
@@ -42,20 +42,20 @@ class DeadLettersController {
     private static final int SHOWN_IDS = 100;
     private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
 
-    private final DeliveryViews views;
-    private final RedriveDeadLetters redriveDeadLetters;
-    private final Redrives redrives;
+    private final DeliveryViewRepository views;
+    private final RedriveService redriveService;
+    private final RedriveRepository redrives;
     private final JsonMapper json;
     private final Clock clock;
 
     DeadLettersController(
-            DeliveryViews views,
-            RedriveDeadLetters redriveDeadLetters,
-            Redrives redrives,
+            DeliveryViewRepository views,
+            RedriveService redriveService,
+            RedriveRepository redrives,
             JsonMapper json,
             Clock clock) {
         this.views = views;
-        this.redriveDeadLetters = redriveDeadLetters;
+        this.redriveService = redriveService;
         this.redrives = redrives;
         this.json = json;
         this.clock = clock;
@@ -95,7 +95,7 @@ class DeadLettersController {
                 request.rate(),
                 Map.of());
         var filter = selection.filter(OptionalLong.empty());
-        var outcome = redriveDeadLetters.handle(order, filter, request.most(), request.isDryRun());
+        var outcome = redriveService.redrive(order, filter, request.most(), request.isDryRun());
         if (outcome.deliveries().isEmpty()
                 || (selection.deliveryIds() != null && !outcome.heldBack().isEmpty())) {
             throw refusal(outcome, selection.deliveryIds());
@@ -143,7 +143,7 @@ class DeadLettersController {
                     dryRun,
                     selected,
                     order.ratePerSecond(),
-                    RedriveDeadLetters.lastDueAt(order.at(), selected, order.ratePerSecond()),
+                    RedriveService.lastDueAt(order.at(), selected, order.ratePerSecond()),
                     outcome.deliveries().stream().limit(SHOWN_IDS).toList(),
                     outcome.heldBack().stream()
                             .limit(SHOWN_IDS)

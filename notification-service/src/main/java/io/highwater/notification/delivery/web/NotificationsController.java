@@ -1,8 +1,8 @@
 package io.highwater.notification.delivery.web;
 
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.notification.delivery.DeliveryViews;
-import io.highwater.notification.delivery.DeliveryViews.Filter;
+import io.highwater.notification.delivery.DeliveryViewRepository;
+import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.web.UserIds;
 import io.highwater.rest.Caller;
@@ -20,9 +20,9 @@ import org.springframework.web.bind.annotation.RestController;
 @WorkerMode
 @RestController
 class NotificationsController {
-    private final DeliveryViews views;
+    private final DeliveryViewRepository views;
 
-    NotificationsController(DeliveryViews views) {
+    NotificationsController(DeliveryViewRepository views) {
         this.views = views;
     }
 

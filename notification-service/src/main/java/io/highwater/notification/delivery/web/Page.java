@@ -1,7 +1,7 @@
 package io.highwater.notification.delivery.web;
 
 import io.highwater.notification.delivery.DeliveryView;
-import io.highwater.notification.delivery.DeliveryViews;
+import io.highwater.notification.delivery.DeliveryViewRepository;
 import io.highwater.outbox.web.Limits;
 import java.util.List;
 import java.util.OptionalLong;
@@ -14,7 +14,7 @@ record Page(List<DeliveryView> items, @Nullable String next) {
     static final int MOST = 200;
 
     /// Looks for one more than asked for, to know whether there is a next page.
-    static Page of(DeliveryViews views, DeliveryViews.Filter filter, int limit) {
+    static Page of(DeliveryViewRepository views, DeliveryViewRepository.Filter filter, int limit) {
         var size = Limits.valid(limit, MOST);
         var found = views.find(filter, size + 1);
         if (found.size() <= size) {

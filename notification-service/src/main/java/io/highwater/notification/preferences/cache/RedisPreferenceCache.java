@@ -55,7 +55,7 @@ final class RedisPreferenceCache implements PreferenceCache {
     }
 
     @Override
-    public void keep(Preferences preferences) {
+    public void put(Preferences preferences) {
         var version = Long.toString(preferences.version());
         var timeToLive = Long.toString(settings.timeToLive().toMillis());
         var text = json.writeValueAsString(preferences);

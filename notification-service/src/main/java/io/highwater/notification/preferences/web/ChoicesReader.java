@@ -1,7 +1,7 @@
 package io.highwater.notification.preferences.web;
 
 import io.highwater.notification.channel.Channel;
-import io.highwater.notification.channel.Providers;
+import io.highwater.notification.channel.ProviderGateway;
 import io.highwater.notification.preferences.Choices;
 import io.highwater.notification.preferences.Contact;
 import io.highwater.notification.preferences.QuietHours;
@@ -36,13 +36,13 @@ final class ChoicesReader {
 
     private final Set<String> events;
     private final Languages languages;
-    private final Providers providers;
+    private final ProviderGateway providers;
     private final List<Violation> violations = new ArrayList<>();
 
     /// @param events    names of the events that users are told of
     /// @param languages in which there are texts
     /// @param providers may know that they cannot reach an address
-    ChoicesReader(Set<String> events, Languages languages, Providers providers) {
+    ChoicesReader(Set<String> events, Languages languages, ProviderGateway providers) {
         this.events = events;
         this.languages = languages;
         this.providers = providers;
@@ -88,7 +88,7 @@ final class ChoicesReader {
         var address = channel.oneForm(Objects.requireNonNullElse(body.address(), ""));
         var field = "channels." + channel + ".address";
         if (channel.accepts(address)) {
-            providers.objectionTo(channel, address).ifPresent(reason -> refuse(field, reason, address));
+            providers.validationError(channel, address).ifPresent(reason -> refuse(field, reason, address));
         } else if (body.enabled() || !address.isEmpty()) {
             refuse(field, "must be " + channel.addressForm(), address);
         }

@@ -1,11 +1,11 @@
 package io.highwater.notification.preferences.web;
 
-import io.highwater.notification.channel.Providers;
+import io.highwater.notification.channel.ProviderGateway;
 import io.highwater.notification.mode.WorkerMode;
-import io.highwater.notification.preferences.ChangedMeanwhileException;
+import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.notification.preferences.Preferences;
-import io.highwater.notification.preferences.UserPreferences;
-import io.highwater.notification.template.Templates;
+import io.highwater.notification.preferences.VersionConflictException;
+import io.highwater.notification.template.TemplateRenderer;
 import io.highwater.outbox.web.EntityTags;
 import io.highwater.outbox.web.UserId;
 import io.highwater.outbox.web.Violations;
@@ -33,11 +33,11 @@ import org.springframework.web.bind.annotation.RestController;
 class PreferencesController {
     private static final Logger LOG = LoggerFactory.getLogger(PreferencesController.class);
 
-    private final UserPreferences preferences;
-    private final Templates templates;
-    private final Providers providers;
+    private final PreferenceService preferences;
+    private final TemplateRenderer templates;
+    private final ProviderGateway providers;
 
-    PreferencesController(UserPreferences preferences, Templates templates, Providers providers) {
+    PreferencesController(PreferenceService preferences, TemplateRenderer templates, ProviderGateway providers) {
         this.preferences = preferences;
         this.templates = templates;
         this.providers = providers;
@@ -60,7 +60,7 @@ class PreferencesController {
         try {
             return answer(
                     preferences.change(userId, choices, version -> EntityTags.allow(ifMatch, String.valueOf(version))));
-        } catch (ChangedMeanwhileException _) {
+        } catch (VersionConflictException _) {
             throw EntityTags.refusal(ifMatch);
         }
     }
@@ -73,7 +73,7 @@ class PreferencesController {
         try {
             preferences.erase(
                     Caller.current().own(userId), version -> EntityTags.allow(ifMatch, String.valueOf(version)));
-        } catch (ChangedMeanwhileException _) {
+        } catch (VersionConflictException _) {
             throw EntityTags.refusal(ifMatch);
         }
         LOG.info("erased the contact data and messages of {}, as {} asked", userId, Caller.name("a client"));

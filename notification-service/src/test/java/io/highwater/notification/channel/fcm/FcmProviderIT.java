@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.channel.http.FakeApi;
-import io.highwater.notification.channel.http.HttpResults;
+import io.highwater.notification.channel.http.HttpErrorClassifier;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class FcmProviderIT {
                 "private_key", pem,
                 "token_uri", api.uri() + "/token");
         var file = Files.writeString(folder.resolve("account.json"), json.writeValueAsString(account));
-        fcm = new FcmProvider(json, new HttpResults(Clock.systemUTC()), new FcmSettings(api.uri(), file));
+        fcm = new FcmProvider(json, new HttpErrorClassifier(Clock.systemUTC()), new FcmSettings(api.uri(), file));
     }
 
     @AfterEach

@@ -127,12 +127,13 @@ class SmtpProviderIT {
                 var old = new FakeMailServer(Map.of())) {
             var provider = provider(modern.port());
 
-            assertThat(provider.objectionTo("jürgen@example.org")).isEmpty();
+            assertThat(provider.validationError("jürgen@example.org")).isEmpty();
             assertThat(provider.send(to("jürgen@müller.example"))).isInstanceOf(SendResult.Sent.class);
             assertThat(modern.lines())
                     .contains("MAIL FROM:<shop@highwater.example> SMTPUTF8", "RCPT TO:<jürgen@xn--mller-kva.example>");
-            assertThat(provider(old.port()).objectionTo("jürgen@example.org")).isPresent();
-            assertThat(provider(old.port()).objectionTo("juergen@müller.example"))
+            assertThat(provider(old.port()).validationError("jürgen@example.org"))
+                    .isPresent();
+            assertThat(provider(old.port()).validationError("juergen@müller.example"))
                     .isEmpty();
         }
     }

@@ -2,11 +2,11 @@ package io.highwater.notification.channel.twilio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.notification.channel.LookUp;
+import io.highwater.notification.channel.LookupResult;
 import io.highwater.notification.channel.OutboundMessage;
 import io.highwater.notification.channel.SendResult;
 import io.highwater.notification.channel.http.FakeApi;
-import io.highwater.notification.channel.http.HttpResults;
+import io.highwater.notification.channel.http.HttpErrorClassifier;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -123,7 +123,7 @@ class TwilioProviderIT {
              "date_created": "Fri, 02 Jan 2026 23:00:01 +0000"}\
             """));
 
-        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookUp.Found("SM8"));
+        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookupResult.Found("SM8"));
         assertThat(api.requests().getFirst().path())
                 .contains("To=%2B15550000100")
                 .doesNotContain("DateSent");
@@ -159,7 +159,7 @@ class TwilioProviderIT {
     void oneCopyThatHasNotFailedIsEnough() {
         api.answers(200, page(copy("failed", "30001") + "," + copy("delivered", "null")));
 
-        assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookUp.Found.class);
+        assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookupResult.Found.class);
     }
 
     @Test
@@ -175,7 +175,7 @@ class TwilioProviderIT {
             {"sid": "SM6", "body": "Your order & more", "date_created": "Fri, 02 Jan 2026 22:00:00 +0000"}\
             """));
 
-        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookUp.NotFound());
+        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookupResult.NotFound());
     }
 
     @Test
@@ -187,14 +187,14 @@ class TwilioProviderIT {
     void aMessageThatTwilioDoesNotListDidNotGoOut() {
         api.answers(200, page(""));
 
-        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookUp.NotFound());
+        assertThat(twilio.lookUp(MESSAGE)).isEqualTo(new LookupResult.NotFound());
     }
 
     @Test
     void aTwilioThatCannotAnswerLeavesTheDoubt() {
         api.answers(503, "");
 
-        assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookUp.CannotTell.class);
+        assertThat(twilio.lookUp(MESSAGE)).isInstanceOf(LookupResult.CannotTell.class);
     }
 
     private static String copy(String status, String code) {
@@ -214,7 +214,7 @@ class TwilioProviderIT {
     private static TwilioProvider provider(URI uri) {
         return new TwilioProvider(
                 JsonMapper.builder().build(),
-                new HttpResults(Clock.systemUTC()),
+                new HttpErrorClassifier(Clock.systemUTC()),
                 new TwilioSettings(uri, "AC1", "secret", "+15550000001", null, Duration.ofMinutes(5)));
     }
 }

@@ -1,0 +1,123 @@
+package io.highwater.notification.channel.fake;
+
+import io.highwater.notification.channel.Channel;
+import io.highwater.outbox.AfterCommit;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The faults in force: those of the configuration, for good, and those set over REST, until they are lifted.
+///
+/// Thread-safety: any thread.
+public final class FaultRegistry {
+    private static final Duration COPY_LIFE = Duration.ofSeconds(1);
+
+    private final JdbcClient jdbc;
+    private final List<Fault> configured;
+    private final Clock clock;
+    private List<Fault> copy = List.of();
+    private Instant copiedAt = Instant.EPOCH;
+
+    public FaultRegistry(JdbcClient jdbc, List<Fault> configured, Clock clock) {
+        this.jdbc = jdbc;
+        this.configured = List.copyOf(configured);
+        this.clock = clock;
+    }
+
+    List<Fault> of(Channel channel) {
+        return withConfigured(read(), channel);
+    }
+
+    /// The same, but what another process has changed may be missing for a second.
+    synchronized List<Fault> recent(Channel channel) {
+        var now = clock.instant();
+        if (Duration.between(copiedAt, now).abs().compareTo(COPY_LIFE) >= 0) {
+            copy = read();
+            copiedAt = now;
+        }
+        return withConfigured(copy, channel);
+    }
+
+    private synchronized void dropCopy() {
+        copiedAt = Instant.EPOCH;
+    }
+
+    private List<Fault> withConfigured(List<Fault> stored, Channel channel) {
+        return Stream.concat(stored.stream(), configured.stream())
+                .filter(fault -> fault.channel() == channel)
+                .toList();
+    }
+
+    private List<Fault> read() {
+        return jdbc.sql("""
+            SELECT channel, address, failure, fail_first_attempts, fail_next, fail_rate, delay_ms
+            FROM stand_in_fault ORDER BY address\
+            """)
+                .query((row, _) -> new Fault(
+                        Channel.valueOf(row.getString("channel")),
+                        row.getString("address"),
+                        FailureMode.valueOf(row.getString("failure")),
+                        row.getInt("fail_first_attempts"),
+                        row.getInt("fail_next"),
+                        row.getDouble("fail_rate"),
+                        Duration.ofMillis(row.getLong("delay_ms"))))
+                .list();
+    }
+
+    /// Replaces the fault of the same channel and address.
+    void set(Fault fault) {
+        jdbc.sql("""
+            INSERT INTO stand_in_fault
+                (channel, address, failure, fail_first_attempts, fail_next, fail_rate, delay_ms)
+            VALUES (:channel, :address, :failure, :failFirstAttempts, :failNext, :failRate, :delayMs)
+            ON CONFLICT (channel, address) DO UPDATE SET
+                failure = excluded.failure, fail_first_attempts = excluded.fail_first_attempts,
+                fail_next = excluded.fail_next, fail_rate = excluded.fail_rate,
+                delay_ms = excluded.delay_ms\
+            """)
+                .param("channel", fault.channel().name())
+                .param("address", fault.address())
+                .param("failure", fault.failure().name())
+                .param("failFirstAttempts", fault.failFirstAttempts())
+                .param("failNext", fault.failNext())
+                .param("failRate", fault.failRate())
+                .param("delayMs", fault.delay().toMillis())
+                .update();
+        dropCopy();
+    }
+
+    /// Lifts what was set over REST.
+    void lift(Channel channel) {
+        jdbc.sql("DELETE FROM stand_in_fault WHERE channel = :channel")
+                .param("channel", channel.name())
+                .update();
+        dropCopy();
+    }
+
+    /// Lifts what was set over REST for one of these addresses, or for a deleted contact of the user: the trigger
+    /// `note_user_of_fault` marks those.
+    void liftFor(String userId, Set<String> addresses) {
+        jdbc.sql("DELETE FROM stand_in_fault WHERE address = ANY (:addresses) OR user_id = :userId")
+                .param("userId", userId)
+                .param("addresses", addresses.toArray(String[]::new))
+                .update();
+        AfterCommit.run(this::dropCopy);
+    }
+
+    /// Uses up one of `failNext`; false when there was none left.
+    boolean takeNext(Fault fault) {
+        return fault.failNext() > 0
+                && jdbc.sql("""
+                    UPDATE stand_in_fault SET fail_next = fail_next - 1
+                    WHERE channel = :channel AND address = :address AND fail_next > 0\
+                    """)
+                                .param("channel", fault.channel().name())
+                                .param("address", fault.address())
+                                .update()
+                        == 1;
+    }
+}

@@ -1,0 +1,26 @@
+package io.highwater.notification.channel.fake;
+
+import io.highwater.notification.mode.DeadLetterWorkerMode;
+import io.highwater.outbox.housekeeping.Expiry;
+import java.time.Clock;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Has the hourly clean-up delete the stand-in's messages when they are as old as the deliveries that it deletes.
+@Configuration(proxyBeanMethods = false)
+@DeadLetterWorkerMode
+@EnableConfigurationProperties(MessageRetentionConfiguration.Settings.class)
+class MessageRetentionConfiguration {
+    /// The setting of the deliveries, whose package depends on this one.
+    @ConfigurationProperties("highwater.notification.delivery")
+    record Settings(@DefaultValue("365d") Duration keep) {}
+
+    @Bean
+    Expiry sentMessageExpiry(SentMessageStore sent, Settings settings, Clock clock) {
+        return new Expiry("messages of the stand-in", settings.keep(), clock, sent::deleteBefore);
+    }
+}

@@ -1,0 +1,119 @@
+package io.highwater.notification.channel.smtp;
+
+import io.highwater.notification.channel.SendResult;
+import jakarta.mail.MessagingException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.springframework.mail.MailAuthenticationException;
+import org.springframework.mail.MailException;
+import org.springframework.mail.MailSendException;
+
+/// What the replies of mail servers mean for a message.
+///
+/// | reply | about |
+/// |---|---|
+/// | 4xx | a state that passes: a greylist, a full mailbox, too many messages |
+/// | 5xx with the code 5.1.x or 5.2.x, but not 5.1.7 or 5.1.8 | the recipient: no such mailbox, or a closed one |
+/// | 5xx to the recipient's address without such a code, unless it speaks of relaying | the recipient |
+/// | any other 5xx: to the login, the sender's address or the message | our set-up |
+///
+/// A connection that broke after it was made leaves the outcome open.
+///
+/// Source: RFC 5321, RFC 3463 (codes with points), Amazon SES and Postfix for what servers say in practice.
+final class SmtpErrorClassifier {
+    /// How long a client goes on trying (RFC 5321, 4.5.4.1).
+    private static final Duration GIVE_UP = Duration.ofDays(4);
+
+    private static final Pattern REPLY =
+            Pattern.compile("(?s)([45][0-9]{2})(?:[ -]+([45]\\.[0-9]{1,3}\\.[0-9]{1,3}))?.*");
+    private static final Pattern REFUSED_GREETING = Pattern.compile("response: ([45][0-9]{2})");
+    private static final Pattern ABOUT_RECIPIENT = Pattern.compile("5\\.(?:1\\.(?![78]$)|2\\.)[0-9]+");
+
+    private SmtpErrorClassifier() {}
+
+    static SendResult of(MailException failure) {
+        var causes = causes(failure);
+        // The reply to the recipient's address says more than the summary of the transaction.
+        return causes.stream()
+                .filter(SMTPAddressFailedException.class::isInstance)
+                .findFirst()
+                .or(() -> causes.stream()
+                        .filter(SMTPSendFailedException.class::isInstance)
+                        .findFirst())
+                .flatMap(refusal ->
+                        ofReply(String.valueOf(refusal.getMessage()), refusal instanceof SMTPAddressFailedException))
+                .orElseGet(() -> withoutReply(failure, causes));
+    }
+
+    private static Optional<SendResult> ofReply(String reply, boolean toRecipient) {
+        var parts = REPLY.matcher(reply.strip());
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        var code = Optional.ofNullable(parts.group(2));
+        var cause = "SMTP " + parts.group(1) + code.map(" "::concat).orElse("");
+        if (parts.group(1).startsWith("4")) {
+            return Optional.of(new SendResult.Retryable(cause, Optional.empty(), GIVE_UP));
+        }
+        var aboutRecipient = code.map(detail -> ABOUT_RECIPIENT.matcher(detail).matches())
+                .orElse(toRecipient && !reply.toLowerCase(Locale.ROOT).contains("relay"));
+        return Optional.of(aboutRecipient ? new SendResult.Permanent(cause) : new SendResult.Misconfigured(cause));
+    }
+
+    private static SendResult withoutReply(MailException failure, List<Throwable> causes) {
+        if (failure instanceof MailAuthenticationException) {
+            return causes.stream()
+                    .flatMap(cause -> ofReply(String.valueOf(cause.getMessage()), false).stream())
+                    .findFirst()
+                    .orElse(new SendResult.Misconfigured("SMTP credentials refused"));
+        }
+        if (!(failure.getCause() instanceof MessagingException connecting) || !failsAll(failure, connecting)) {
+            return new SendResult.Unknown("connection lost before the answer");
+        }
+        var greeting = REFUSED_GREETING.matcher(String.valueOf(connecting.getMessage()));
+        return greeting.find()
+                ? ofReply(greeting.group(1), false).orElseThrow()
+                : new SendResult.Retryable("cannot connect");
+    }
+
+    /// Whether the connection failed only after the server had taken the message, at the goodbye.
+    static boolean isAfterMessage(MailException failure) {
+        return failure instanceof MailSendException send
+                && send.getCause() != null
+                && send.getMessageExceptions().length == 0;
+    }
+
+    /// Whether no message was begun: then Spring names what went wrong as the reason of each message, too.
+    private static boolean failsAll(MailException failure, Throwable cause) {
+        return failure instanceof MailSendException send
+                && Arrays.stream(send.getMessageExceptions()).allMatch(cause::equals);
+    }
+
+    /// Jakarta Mail chains failures in two ways, and Spring adds a third.
+    private static List<Throwable> causes(MailException failure) {
+        var found = new ArrayList<Throwable>();
+        var open = new ArrayDeque<Throwable>(List.of(failure));
+        while (!open.isEmpty()) {
+            var next = open.remove();
+            found.add(next);
+            if (next.getCause() != null) {
+                open.add(next.getCause());
+            }
+            if (next instanceof MessagingException messaging && messaging.getNextException() != null) {
+                open.add(messaging.getNextException());
+            }
+            if (next instanceof MailSendException send) {
+                open.addAll(List.of(send.getMessageExceptions()));
+            }
+        }
+        return found;
+    }
+}

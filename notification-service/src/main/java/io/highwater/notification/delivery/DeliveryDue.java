@@ -1,4 +1,0 @@
-package io.highwater.notification.delivery;
-
-/// Within this process: the transaction that commits leaves something to send.
-public record DeliveryDue() {}

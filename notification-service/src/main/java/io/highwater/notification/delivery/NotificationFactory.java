@@ -1,0 +1,74 @@
+package io.highwater.notification.delivery;
+
+import io.highwater.contracts.orders.OrderEvent;
+import io.highwater.notification.preferences.Preferences;
+import io.highwater.notification.template.MessageText;
+import io.highwater.notification.template.TemplateRenderer;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.MessageTypes;
+import io.highwater.outbox.TraceContext;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Addresses and words a message as the user's preferences say.
+@Component
+public class NotificationFactory {
+    private final TemplateRenderer templates;
+    private final TraceContext traces;
+    private final Clock clock;
+
+    NotificationFactory(TemplateRenderer templates, TraceContext traces, Clock clock) {
+        this.templates = templates;
+        this.traces = traces;
+        this.clock = clock;
+    }
+
+    /// One for each channel on which the user wants to hear of the event first.
+    public List<Notification> create(OrderEvent event, Envelope envelope, Preferences userPreferences) {
+        if (!userPreferences.wants(MessageTypes.nameOf(envelope.type()))) {
+            return List.of();
+        }
+        var json = JsonMapper.shared().writeValueAsString(event);
+        var text = templates.render(event, userPreferences.choices().language());
+        var traceparent = Objects.requireNonNullElse(traces.current().traceparent(), envelope.traceparent());
+        return userPreferences.choices().channelsExcept(Set.of()).stream()
+                .map(channel -> new Notification(
+                        envelope.id(),
+                        envelope.type(),
+                        json,
+                        event.orderId(),
+                        event.userId(),
+                        channel,
+                        userPreferences.address(channel).orElseThrow(),
+                        text,
+                        traceparent,
+                        clock.instant()))
+                .toList();
+    }
+
+    /// With the address and in the language that the user has now; an equal one when neither has changed.
+    public Notification updated(Notification notification, Preferences userPreferences) {
+        return notification.with(
+                userPreferences.addressInPlaceOf(notification.address(), notification.channel()),
+                textIn(userPreferences.choices().language(), notification));
+    }
+
+    private MessageText textIn(String language, Notification notification) {
+        if (language.equals(notification.text().language())
+                || notification.event().isEmpty()) {
+            return notification.text();
+        }
+        return Stream.of(OrderEvent.class.getPermittedSubclasses())
+                .filter(type -> MessageTypes.of(type).equals(Optional.of(notification.eventType())))
+                .map(type -> (OrderEvent) JsonMapper.shared().readValue(notification.event(), type))
+                .map(event -> templates.render(event, language))
+                .findAny()
+                .orElse(notification.text());
+    }
+}

@@ -1,0 +1,101 @@
+package io.highwater.notification.delivery.deadletter;
+
+import io.highwater.notification.delivery.DeliverySettings;
+import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
+import io.highwater.notification.delivery.deadletter.RedriveRepository.Candidate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Use case: dead letters get as many attempts as a new delivery has. They become due one after the other, so that a
+/// provider that has just recovered is not run over. Each may be redriven a few times only: what fails again and again
+/// needs another remedy.
+@Service
+public class RedriveService {
+    private static final Logger LOG = LoggerFactory.getLogger(RedriveService.class);
+
+    private final RedriveRepository redrives;
+    private final DeliverySettings settings;
+
+    RedriveService(RedriveRepository redrives, DeliverySettings settings) {
+        this.redrives = redrives;
+        this.settings = settings;
+    }
+
+    /// What would be, or was, redriven.
+    ///
+    /// @param deliveries the selected ones, the oldest first
+    /// @param heldBack   those that a selection by criteria left out, with the reason
+    public record Outcome(List<UUID> deliveries, List<Refusal> heldBack) {}
+
+    /// @param unknown whether there is no such delivery at all
+    public record Refusal(UUID deliveryId, String reason, boolean unknown) {}
+
+    /// Those that were named one by one must all be fit for it, or none is redriven; of a selection by criteria the
+    /// unfit are left out.
+    ///
+    /// @param limit most deliveries that are redriven at once
+    @Transactional
+    public Outcome redrive(Redrive order, Filter selection, int limit, boolean dryRun) {
+        var found = redrives.lock(selection, limit);
+        var outcome = new Outcome(
+                found.stream()
+                        .filter(each -> unfit(each).isEmpty())
+                        .map(Candidate::deliveryId)
+                        .toList(),
+                refusals(found, selection.ids()));
+        var refused = !selection.ids().isEmpty() && !outcome.heldBack().isEmpty();
+        if (!dryRun && !refused && !outcome.deliveries().isEmpty()) {
+            redrives.start(order, outcome.deliveries());
+            LOG.atInfo()
+                    .addKeyValue("redriveId", order.redriveId())
+                    .addKeyValue("operator", order.operator())
+                    .addKeyValue("deliveries", outcome.deliveries().size())
+                    .log(
+                            "{} redrives {} dead letters",
+                            order.operator(),
+                            outcome.deliveries().size());
+        }
+        return outcome;
+    }
+
+    private List<Refusal> refusals(List<Candidate> found, Set<UUID> named) {
+        var byId = found.stream().collect(Collectors.toMap(Candidate::deliveryId, Function.identity()));
+        var ids = named.isEmpty() ? byId.keySet() : named;
+        return ids.stream()
+                .flatMap(id -> Optional.ofNullable(byId.get(id))
+                        .map(candidate -> unfit(candidate).map(reason -> new Refusal(id, reason, false)))
+                        .orElseGet(() ->
+                                Optional.of(new Refusal(id, "is no delivery; GET /dlq lists the dead letters", true)))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<String> unfit(Candidate candidate) {
+        if (!candidate.status().isDeadLetter()) {
+            return Optional.of("is %s and no dead letter; GET /dlq lists those".formatted(candidate.status()));
+        }
+        if (candidate.inFlight()) {
+            return Optional.of("is being sent at this moment; look at its outcome first");
+        }
+        if (candidate.redrives() >= settings.maxRedrives()) {
+            return Optional.of(
+                    "was redriven %s times already: mend the cause that its attempts show, then raise highwater.notification.delivery.max-redrives"
+                            .formatted(candidate.redrives()));
+        }
+        return Optional.empty();
+    }
+
+    /// When the last of so many becomes due.
+    public static Instant lastDueAt(Instant start, int deliveries, int ratePerSecond) {
+        return start.plusMillis(Math.max(0, deliveries - 1) * 1_000L / ratePerSecond);
+    }
+}

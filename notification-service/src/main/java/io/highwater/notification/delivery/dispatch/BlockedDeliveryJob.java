@@ -1,0 +1,47 @@
+package io.highwater.notification.delivery.dispatch;
+
+import io.highwater.notification.channel.Channel;
+import io.highwater.notification.delivery.DeliveryRepository;
+import io.highwater.notification.mode.WorkerMode;
+import io.highwater.outbox.outage.Failure;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/// Clears the [DeliveryDispatcher]'s way of deliveries that wait behind another one of their user, in quiet hours or
+/// behind a dead letter. Otherwise each turn would read all of them before it comes to those that it can attempt.
+@Component
+@WorkerMode
+class BlockedDeliveryJob {
+    private static final int BATCH_SIZE = 200;
+
+    /// Most wait only for an attempt that is under way, and are not worth a write.
+    private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
+
+    private final DeliveryRepository deliveries;
+    private final Clock clock;
+
+    BlockedDeliveryJob(DeliveryRepository deliveries, Clock clock) {
+        this.deliveries = deliveries;
+        this.clock = clock;
+    }
+
+    /// Does nothing while the database is down; the next look will do.
+    @Scheduled(fixedDelayString = "2s")
+    void postpone() {
+        var channels = Stream.of(Channel.values()).map(Channel::name).toArray(String[]::new);
+        var now = clock.instant();
+        try {
+            int putOff;
+            do {
+                putOff = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);
+            } while (putOff >= BATCH_SIZE / 2);
+        } catch (RuntimeException e) {
+            if (Failure.of(e) != Failure.INFRASTRUCTURE) {
+                throw e;
+            }
+        }
+    }
+}

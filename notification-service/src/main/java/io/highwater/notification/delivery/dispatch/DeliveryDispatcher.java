@@ -1,0 +1,264 @@
+package io.highwater.notification.delivery.dispatch;
+
+import io.highwater.notification.channel.Channel;
+import io.highwater.notification.channel.ProviderGateway;
+import io.highwater.notification.delivery.Delivery;
+import io.highwater.notification.delivery.DeliveryDueEvent;
+import io.highwater.notification.delivery.DeliverySettings;
+import io.highwater.notification.delivery.DeliveryStatus;
+import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.outage.OutageLog;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Keeps the channels moving, turn by turn: leases as much as their guards have room for, and attempts each delivery
+/// on a virtual thread of its own. Channels do not wait for each other, nor users for each other; a user's deliveries
+/// come one at a time, because only the oldest can be leased. What attempts did is stored with the next turn, all of
+/// it at once.
+///
+/// A transaction that makes deliveries also leases them, unless a turn is being taken. So a message takes two
+/// transactions, and shares them with the messages beside it.
+///
+/// Thread-safety: all methods from any thread; one at a time leases.
+class DeliveryDispatcher implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryDispatcher.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
+
+    private final DeliveryStatus dueStatus;
+    private final DispatchCycle cycle;
+    private final DeliverySender sender;
+    private final ProviderGateway providers;
+    private final AttemptLogger attemptLogger;
+    private final DeliveryTracing tracing;
+    private final DeliverySettings settings;
+    private final Clock clock;
+    private final OutageLog outages;
+    private final InFlightAttempts inFlight = new InFlightAttempts();
+
+    /// Held from the look at the rooms until the attempts have begun.
+    private final ReentrantLock leasing = new ReentrantLock();
+
+    private volatile ExecutorService attempts = newThreads();
+    private volatile boolean running;
+
+    /// @param dueStatus what this process attempts: first attempts or retries
+    DeliveryDispatcher(
+            DeliveryStatus dueStatus,
+            DispatchCycle cycle,
+            DeliverySender sender,
+            ProviderGateway providers,
+            AttemptLogger attemptLogger,
+            DeliveryTracing tracing,
+            DeliverySettings settings,
+            Clock clock,
+            OutageLog outages) {
+        this.dueStatus = dueStatus;
+        this.cycle = cycle;
+        this.sender = sender;
+        this.providers = providers;
+        this.attemptLogger = attemptLogger;
+        this.tracing = tracing;
+        this.settings = settings;
+        this.clock = clock;
+        this.outages = outages;
+    }
+
+    private static ExecutorService newThreads() {
+        return Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("deliver-", 0).factory());
+    }
+
+    @Override
+    public void start() {
+        attempts = newThreads();
+        running = true;
+        Thread.ofPlatform().daemon().name("dispatcher").start(this::loop);
+    }
+
+    /// Leases nothing more and waits a while for the attempts under way, so that their outcomes are stored.
+    @Override
+    public void stop() {
+        running = false;
+        try {
+            if (leasing.tryLock(1, TimeUnit.SECONDS)) { // What is being leased just now is still attempted.
+                leasing.unlock();
+            }
+            attempts.shutdown();
+            if (!attempts.awaitTermination(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                attempts.shutdownNow();
+            }
+        } catch (InterruptedException _) {
+            attempts.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+        inFlight.requestCycle();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+    void on(DeliveryDueEvent due) {
+        if (leasing.isHeldByCurrentThread()) {
+            return; // An earlier event of this transaction has leased for all.
+        }
+        if (leasing.tryLock()) {
+            leaseWithThisTransaction();
+        } else {
+            AfterCommit.run(inFlight::requestCycle);
+        }
+    }
+
+    private void leaseWithThisTransaction() {
+        var leased = new ArrayList<LeasedDelivery>();
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                try {
+                    if (status == STATUS_COMMITTED) {
+                        leased.forEach(DeliveryDispatcher.this::attempt);
+                    }
+                } finally {
+                    leasing.unlock();
+                }
+            }
+        });
+        leased.addAll(cycle.run(dueStatus, List.of(), capacities()).leased());
+    }
+
+    private void loop() {
+        var open = new ArrayList<PendingOutcome>();
+        var timeout = Duration.ZERO;
+        try {
+            while (running || !attempts.isTerminated()) {
+                open.addAll(inFlight.awaitCycle(timeout));
+                timeout = runCycle(open) ? settings.poll() : Duration.ZERO;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Removes from `open` what needs no further turn. Returns false when the turn has failed.
+    private boolean runCycle(List<PendingOutcome> open) throws InterruptedException {
+        try {
+            storeAndLease(open);
+            open.clear();
+            return true;
+        } catch (RuntimeException e) { // last line of defence: the database may be down, and comes back
+            logFailure(e);
+            if (Failure.of(e) == Failure.DEFECT) {
+                open.forEach(this::storeAlone);
+            }
+            open.removeIf(this::isGivenUp);
+            Thread.sleep(AFTER_FAILURE);
+            return false;
+        }
+    }
+
+    private void storeAndLease(Collection<PendingOutcome> settled) {
+        leasing.lock();
+        try {
+            runCycle(settled, capacities());
+        } finally {
+            leasing.unlock();
+        }
+    }
+
+    private void runCycle(Collection<PendingOutcome> settled, Map<Channel, Integer> capacities) {
+        var result = cycle.run(dueStatus, settled, capacities);
+        outages.up();
+        for (var outcome : settled) {
+            if (result.erased().contains(outcome.deliveryId())) {
+                outcome.stored().cancel(false);
+            } else {
+                outcome.stored().complete(Optional.ofNullable(result.stored().get(outcome.deliveryId())));
+            }
+        }
+        result.leased().forEach(this::attempt);
+    }
+
+    /// One that cannot be stored must not keep the others from it.
+    private void storeAlone(PendingOutcome outcome) {
+        try {
+            runCycle(List.of(outcome), Map.of());
+        } catch (RuntimeException e) {
+            if (Failure.of(e) == Failure.DEFECT) {
+                outcome.stored().completeExceptionally(e);
+            }
+        }
+    }
+
+    /// The provider has acted by now, so an outcome is worth some patience: it is kept until the lease ends. After
+    /// that the attempt counts as cut off.
+    private boolean isGivenUp(PendingOutcome outcome) {
+        if (outcome.isTooLate(clock.instant())) {
+            outcome.stored().completeExceptionally(new TimeoutException("the database was down for too long"));
+        }
+        return outcome.stored().isDone();
+    }
+
+    private Map<Channel, Integer> capacities() {
+        var capacities = new EnumMap<Channel, Integer>(Channel.class);
+        for (var channel : running ? Channel.values() : new Channel[0]) {
+            var capacity = providers.capacity(channel) - inFlight.count(channel);
+            if (capacity > 0) {
+                capacities.put(channel, capacity);
+            }
+        }
+        return capacities;
+    }
+
+    private void attempt(LeasedDelivery leased) {
+        var delivery = leased.delivery();
+        inFlight.begin(delivery.notification().channel());
+        attempts.execute(
+                () -> tracing.run(delivery.notification(), () -> attemptLogger.log(delivery, storing(leased))));
+    }
+
+    /// Also the end of an attempt that broke off: its lease runs out, and it counts as cut off.
+    private Future<Optional<Delivery>> storing(LeasedDelivery leased) {
+        var outcome = Optional.<PendingOutcome>empty();
+        try {
+            outcome = Optional.of(new PendingOutcome(
+                    leased.delivery(), sender.attempt(leased.delivery(), leased.preferencesVersion())));
+            return outcome.get().stored();
+        } catch (RuntimeException e) { // last line of defence
+            return CompletableFuture.failedFuture(e);
+        } finally {
+            inFlight.end(leased.delivery().notification().channel(), outcome);
+        }
+    }
+
+    private void logFailure(RuntimeException e) {
+        if (Failure.of(e) == Failure.INFRASTRUCTURE) {
+            outages.down(String.valueOf(e.getMessage()));
+        } else {
+            LOG.atError().setCause(e).log("could not store outcomes or lease deliveries");
+        }
+    }
+}

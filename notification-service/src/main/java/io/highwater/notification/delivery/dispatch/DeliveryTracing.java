@@ -1,0 +1,48 @@
+package io.highwater.notification.delivery.dispatch;
+
+import io.highwater.notification.delivery.Notification;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.propagation.Propagator;
+import java.util.Map;
+import org.slf4j.MDC;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/// Lets work on a delivery belong to the trace and the order of the event that caused it, however much later it
+/// happens.
+@Component
+class DeliveryTracing {
+    private final ObjectProvider<Tracer> tracers;
+    private final ObjectProvider<Propagator> propagators;
+
+    DeliveryTracing(ObjectProvider<Tracer> tracers, ObjectProvider<Propagator> propagators) {
+        this.tracers = tracers;
+        this.propagators = propagators;
+    }
+
+    void run(Notification notification, Runnable work) {
+        try (var _ = MDC.putCloseable("orderId", notification.orderId().toString());
+                var _ = MDC.putCloseable("userId", notification.userId())) {
+            runInSpan(notification, work);
+        }
+    }
+
+    private void runInSpan(Notification notification, Runnable work) {
+        var tracer = tracers.getIfAvailable();
+        var propagator = propagators.getIfAvailable();
+        if (tracer == null || propagator == null || notification.traceparent().isEmpty()) {
+            work.run();
+            return;
+        }
+        var span = propagator
+                .extract(Map.of("traceparent", notification.traceparent()), Map::get)
+                .name("notification.deliver")
+                .tag("channel", notification.channel().name())
+                .start();
+        try (var _ = tracer.withSpan(span)) {
+            work.run();
+        } finally {
+            span.end();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.highwater.notification.delivery.dispatch;
+
+import io.highwater.notification.channel.ProviderGateway;
+import io.highwater.notification.delivery.Backoff;
+import io.highwater.notification.delivery.DeliveryRepository;
+import io.highwater.notification.delivery.DeliverySettings;
+import io.highwater.notification.delivery.DeliveryStatus;
+import io.highwater.notification.delivery.RetryPolicy;
+import io.highwater.notification.mode.DeadLetterWorkerMode;
+import io.highwater.notification.mode.WorkerMode;
+import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.outage.OutageLog;
+import java.time.Clock;
+import java.util.random.RandomGenerator;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Which line of deliveries this process attends to, and how patiently.
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(DeliverySettings.class)
+class DispatchConfiguration {
+    @Bean
+    RetryPolicy retryPolicy(DeliverySettings settings) {
+        return new RetryPolicy(
+                settings.maxAttempts(),
+                new Backoff(settings.backoffBase(), settings.backoffMax()),
+                RandomGenerator.getDefault());
+    }
+
+    @Bean
+    OutageLog databaseOutages() {
+        return new OutageLog("the database (deliveries)");
+    }
+
+    @Bean
+    @WorkerMode
+    DeliveryDispatcher firstAttempts(
+            DispatchCycle cycle,
+            DeliverySender sender,
+            ProviderGateway providers,
+            AttemptLogger attemptLogger,
+            DeliveryTracing tracing,
+            DeliverySettings settings,
+            Clock clock,
+            OutageLog databaseOutages) {
+        return new DeliveryDispatcher(
+                DeliveryStatus.PENDING,
+                cycle,
+                sender,
+                providers,
+                attemptLogger,
+                tracing,
+                settings,
+                clock,
+                databaseOutages);
+    }
+
+    @Bean
+    @DeadLetterWorkerMode
+    DeliveryDispatcher retries(
+            DispatchCycle cycle,
+            DeliverySender sender,
+            ProviderGateway providers,
+            AttemptLogger attemptLogger,
+            DeliveryTracing tracing,
+            DeliverySettings settings,
+            Clock clock,
+            OutageLog databaseOutages) {
+        return new DeliveryDispatcher(
+                DeliveryStatus.RETRYING,
+                cycle,
+                sender,
+                providers,
+                attemptLogger,
+                tracing,
+                settings,
+                clock,
+                databaseOutages);
+    }
+
+    /// Has the hourly clean-up delete deliveries that ended long ago.
+    @Bean
+    @DeadLetterWorkerMode
+    Expiry deliveryExpiry(DeliveryRepository deliveries, DeliverySettings settings, Clock clock) {
+        return new Expiry("deliveries", settings.keep(), clock, deliveries::deleteEndedBefore);
+    }
+}

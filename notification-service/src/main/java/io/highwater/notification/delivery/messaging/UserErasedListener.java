@@ -1,0 +1,33 @@
+package io.highwater.notification.delivery.messaging;
+
+import io.highwater.notification.channel.ProviderRecords;
+import io.highwater.notification.delivery.DeliveryRepository;
+import io.highwater.notification.preferences.UserErasedEvent;
+import java.util.HashSet;
+import java.util.List;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Service;
+
+/// Use case: the deliveries of an erased user are deleted, also those that wait and the dead letters.
+@Service
+class UserErasedListener {
+    private final DeliveryRepository deliveries;
+    private final ProviderRecords records;
+
+    UserErasedListener(DeliveryRepository deliveries, ProviderRecords records) {
+        this.deliveries = deliveries;
+        this.records = records;
+    }
+
+    @EventListener
+    void on(UserErasedEvent erased) {
+        var addresses = new HashSet<String>();
+        List<String> deleted;
+        // The statement may wait for a failing delivery, and then misses its successor on the next channel.
+        do {
+            deleted = deliveries.deleteAllOf(erased.userId());
+            addresses.addAll(deleted);
+        } while (!deleted.isEmpty());
+        records.forget(erased.userId(), addresses);
+    }
+}

@@ -1,4 +1,0 @@
-package io.highwater.notification.preferences;
-
-/// Another client has changed the preferences since they were read; nothing is changed.
-public final class ChangedMeanwhileException extends RuntimeException {}

@@ -1,5 +1,0 @@
-package io.highwater.notification.preferences;
-
-/// Within this process: whatever holds addresses or texts of the user must delete them. Published inside the
-/// transaction, so a listener that throws undoes the whole erasure.
-public record UserErased(String userId) {}
