@@ -22,7 +22,7 @@ final class Projection implements AutoCloseable {
     private final int generation;
     private final InsightsSettings.Own own;
     private final Properties properties = new Properties();
-    private Restoration restoration = new Restoration();
+    private RestoreProgress restoration = new RestoreProgress();
     private KafkaStreams streams;
     private volatile String failure = "";
     private volatile Instant failedAt = Instant.EPOCH;
@@ -32,7 +32,7 @@ final class Projection implements AutoCloseable {
         this.own = settings.insights();
         properties.put(
                 StreamsConfig.REPLICATION_FACTOR_CONFIG, (int) settings.topics().replicationFactor());
-        properties.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, BoundedRocksDb.class);
+        properties.put(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, BoundedMemoryRocksDbConfig.class);
         var client = settings.client();
         client.putAll(settings.insights().streams());
         ConnectTimeouts.addDefaults(client);
@@ -45,7 +45,7 @@ final class Projection implements AutoCloseable {
 
     private KafkaStreams start() {
         var started = new KafkaStreams(InsightsTopology.build(own.grace(), own.remember()), properties);
-        restoration = new Restoration();
+        restoration = new RestoreProgress();
         started.setGlobalStateRestoreListener(restoration);
         started.setUncaughtExceptionHandler(thrown -> {
             failedAt = Instant.now();

@@ -26,26 +26,27 @@ public final class InsightsTopology {
         var builder = new StreamsBuilder();
         StateStores.all().forEach(builder::addStateStore);
 
-        KStream<byte[], Decoding.Result> records = builder.stream(
+        KStream<byte[], DecodingProcessor.Result> records = builder.stream(
                         SOURCE,
                         Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())
-                                .withTimestampExtractor(Decoding::timeOfRecord))
-                .process(Decoding::new, StateStores.TOTALS, StateStores.SEEN);
-        only(Decoding.DeadLetter.class, records)
+                                .withTimestampExtractor(DecodingProcessor::timeOfRecord))
+                .process(DecodingProcessor::new, StateStores.TOTALS, StateStores.SEEN);
+        only(DecodingProcessor.DeadLetter.class, records)
                 .mapValues(letter -> letter.record().value())
                 .to(DEAD_LETTERS, Produced.with(Serdes.ByteArray(), Serdes.ByteArray()));
 
-        KStream<byte[], Fact> facts = only(Decoding.Decoded.class, records)
-                .mapValues(Decoding.Decoded::fact)
-                .processValues(() -> new Deduplication(remember), StateStores.SEEN);
-        KStream<byte[], Saga> sagas = SagaJoin.of(only(Fact.Placement.class, facts), only(Fact.Ending.class, facts));
+        KStream<byte[], Fact> facts = only(DecodingProcessor.Decoded.class, records)
+                .mapValues(DecodingProcessor.Decoded::fact)
+                .processValues(() -> new DeduplicationProcessor(remember), StateStores.SEEN);
+        KStream<byte[], Saga> sagas =
+                SagaJoinProcessor.of(only(Fact.Placement.class, facts), only(Fact.Ending.class, facts));
         KStream<byte[], Saga> shipped = sagas.filter((_, saga) -> saga.ending().ships());
 
         facts.mapValues(Sales::of)
                 .merge(shipped.mapValues(Sales::revenueOf))
-                .processValues(() -> new SalesCount(grace), StateStores.MINUTES, StateStores.TOTALS);
-        shipped.processValues(ItemCount::new, StateStores.ITEMS);
-        sagas.processValues(OutcomeCount::new, StateStores.OUTCOMES);
+                .processValues(() -> new SalesCountProcessor(grace), StateStores.MINUTES, StateStores.TOTALS);
+        shipped.processValues(ItemCountProcessor::new, StateStores.ITEMS);
+        sagas.processValues(OutcomeCountProcessor::new, StateStores.OUTCOMES);
         return builder.build();
     }
 

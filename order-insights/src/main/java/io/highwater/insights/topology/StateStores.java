@@ -24,7 +24,7 @@ public final class StateStores {
     /// By SKU: shipped pieces in windows of a minute.
     public static final String ITEMS = "items";
 
-    /// By outcome: the [io.highwater.insights.model.Durations] of sagas.
+    /// By outcome: the [io.highwater.insights.model.DurationHistogram] of sagas.
     public static final String OUTCOMES = "outcomes";
 
     /// [io.highwater.insights.model.Totals] under the key [#ALL].
@@ -44,10 +44,10 @@ public final class StateStores {
     static List<StoreBuilder<?>> all() {
         return List.of(
                 table(SEEN, Serdes.Integer()),
-                table(HALVES, StoreFormats.HALF),
-                table(OUTCOMES, StoreFormats.DURATIONS),
-                table(TOTALS, StoreFormats.TOTALS),
-                windows(MINUTES, MINUTES_KEPT, StoreFormats.SALES),
+                table(HALVES, StoreSerdes.HALF),
+                table(OUTCOMES, StoreSerdes.DURATIONS),
+                table(TOTALS, StoreSerdes.TOTALS),
+                windows(MINUTES, MINUTES_KEPT, StoreSerdes.SALES),
                 windows(ITEMS, ITEMS_KEPT, Serdes.Long()));
     }
 

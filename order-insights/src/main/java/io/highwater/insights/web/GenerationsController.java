@@ -1,8 +1,8 @@
 package io.highwater.insights.web;
 
 import io.highwater.insights.projection.Progress;
-import io.highwater.insights.projection.Supervisor;
-import io.highwater.insights.projection.View;
+import io.highwater.insights.projection.ProjectionSnapshot;
+import io.highwater.insights.projection.ProjectionSupervisor;
 import java.net.URI;
 import java.util.Optional;
 import org.springframework.http.ResponseEntity;
@@ -20,18 +20,18 @@ class GenerationsController {
 
     record Rebuild(int generation) {}
 
-    private final Supervisor supervisor;
+    private final ProjectionSupervisor supervisor;
 
-    GenerationsController(Supervisor supervisor) {
+    GenerationsController(ProjectionSupervisor supervisor) {
         this.supervisor = supervisor;
     }
 
     @GetMapping("/status")
     Status status() {
-        View view = supervisor.view();
+        ProjectionSnapshot view = supervisor.view();
         return new Status(
-                view.serving().map(View.Running::progress),
-                view.building().map(View.Running::progress),
+                view.serving().map(ProjectionSnapshot.Running::progress),
+                view.building().map(ProjectionSnapshot.Running::progress),
                 view.trouble());
     }
 

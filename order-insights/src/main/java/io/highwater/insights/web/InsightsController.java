@@ -1,15 +1,15 @@
 package io.highwater.insights.web;
 
-import io.highwater.insights.query.Answer;
-import io.highwater.insights.query.Queries;
-import io.highwater.insights.query.Question;
+import io.highwater.insights.query.InsightsQuery;
+import io.highwater.insights.query.InteractiveQueryService;
+import io.highwater.insights.query.QueryResult;
 import io.highwater.insights.topology.StateStores;
-import io.highwater.insights.web.Reports.Item;
-import io.highwater.insights.web.Reports.Listing;
-import io.highwater.insights.web.Reports.Minute;
-import io.highwater.insights.web.Reports.OpenOrder;
-import io.highwater.insights.web.Reports.Outcome;
-import io.highwater.insights.web.Reports.Overview;
+import io.highwater.insights.web.Responses.Item;
+import io.highwater.insights.web.Responses.Listing;
+import io.highwater.insights.web.Responses.Minute;
+import io.highwater.insights.web.Responses.OpenOrder;
+import io.highwater.insights.web.Responses.Outcome;
+import io.highwater.insights.web.Responses.Overview;
 import io.highwater.rest.Caller;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -35,9 +35,9 @@ class InsightsController {
 
     private static final String LIMIT = "limit must be from 1 to " + MAX_LIMIT;
 
-    private final Queries queries;
+    private final InteractiveQueryService queries;
 
-    InsightsController(Queries queries) {
+    InsightsController(InteractiveQueryService queries) {
         this.queries = queries;
     }
 
@@ -52,7 +52,7 @@ class InsightsController {
             @RequestParam Optional<Instant> to,
             @RequestHeader Optional<String> authorization)
             throws InterruptedException {
-        Question.Span hour = Reports.lastHour();
+        InsightsQuery.Span hour = Responses.lastHour();
         Instant first = from.map(time -> time.truncatedTo(ChronoUnit.MINUTES)).orElse(hour.from());
         Instant last = to.filter(hour.to()::isAfter).orElse(hour.to());
         require(
@@ -60,7 +60,8 @@ class InsightsController {
                 "from must be within the last 7 days; older minutes are not kept");
         require(!first.isAfter(last), "from must not be after to, or in the future");
         return Listing.of(
-                queries.ask(Question.TOTALS.withMinutes(new Question.Span(first, last)), authorization), Minute::all);
+                queries.ask(InsightsQuery.TOTALS.withMinutes(new InsightsQuery.Span(first, last)), authorization),
+                Minute::all);
     }
 
     @GetMapping("/best-sellers")
@@ -71,13 +72,13 @@ class InsightsController {
             throws InterruptedException {
 
         return Listing.of(
-                queries.ask(Question.TOTALS.withPieces(Reports.lastHour()), authorization),
+                queries.ask(InsightsQuery.TOTALS.withPieces(Responses.lastHour()), authorization),
                 sum -> Item.best(sum, limit));
     }
 
     @GetMapping("/sagas")
     Listing<Outcome> sagas(@RequestHeader Optional<String> authorization) throws InterruptedException {
-        return Listing.of(queries.ask(Question.TOTALS, authorization), Outcome::all);
+        return Listing.of(queries.ask(InsightsQuery.TOTALS, authorization), Outcome::all);
     }
 
     @GetMapping("/customers/{userId}/open-orders")
@@ -91,19 +92,19 @@ class InsightsController {
             @RequestHeader Optional<String> authorization)
             throws InterruptedException {
 
-        var page = new Question.Page(Caller.current().own(userId), cursor, limit + 1);
-        Answer answer = queries.ask(Question.TOTALS.withOpenOrders(page), authorization);
-        var orders = answer.sum().openOrders().stream()
+        var page = new InsightsQuery.Page(Caller.current().own(userId), cursor, limit + 1);
+        QueryResult result = queries.ask(InsightsQuery.TOTALS.withOpenOrders(page), authorization);
+        var orders = result.sum().openOrders().stream()
                 .sorted(Comparator.comparing(order -> order.orderId().toString()))
                 .limit(limit)
                 .map(OpenOrder::of)
                 .toList();
-        boolean hasMore = answer.sum().openOrders().size() > limit;
+        boolean hasMore = result.sum().openOrders().size() > limit;
         return new Listing<>(
-                answer.generation(),
+                result.generation(),
                 orders,
                 hasMore ? Optional.of(orders.getLast().orderId()) : Optional.empty(),
-                answer.warnings());
+                result.warnings());
     }
 
     static void require(boolean holds, String rule) {

@@ -1,7 +1,7 @@
 package io.highwater.insights.web;
 
 import io.highwater.insights.projection.UnavailableException;
-import io.highwater.insights.query.Queries;
+import io.highwater.insights.query.InteractiveQueryService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,11 +29,11 @@ class LiveController {
     private record Event(String name, Object data) {}
 
     private final Semaphore places = new Semaphore(MAX_LISTENERS);
-    private final Queries queries;
+    private final InteractiveQueryService queries;
     private @Nullable Event latest;
     private long latestNs;
 
-    LiveController(Queries queries) {
+    LiveController(InteractiveQueryService queries) {
         this.queries = queries;
     }
 
@@ -74,9 +74,9 @@ class LiveController {
         if (latest == null || System.nanoTime() - latestNs >= INTERVAL.toNanos()) {
             try {
                 latest = new Event(
-                        "insights", Reports.Overview.of(queries.ask(Reports.Overview.question(), authorization)));
+                        "insights", Responses.Overview.of(queries.ask(Responses.Overview.question(), authorization)));
             } catch (UnavailableException e) {
-                latest = new Event("unavailable", Refusals.problem(e));
+                latest = new Event("unavailable", InsightsExceptionHandler.problem(e));
             }
             latestNs = System.nanoTime();
         }

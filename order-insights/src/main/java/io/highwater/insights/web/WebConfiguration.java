@@ -1,7 +1,7 @@
 package io.highwater.insights.web;
 
-import io.highwater.insights.projection.Supervisor;
-import io.highwater.insights.projection.View;
+import io.highwater.insights.projection.ProjectionSnapshot;
+import io.highwater.insights.projection.ProjectionSupervisor;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.apache.kafka.streams.KafkaStreams;
@@ -18,9 +18,9 @@ class WebConfiguration {
     /// Never down: a restart does not shorten a restoration, and the shop works without insights. Only the group
     /// `readiness` takes `UNKNOWN` for a failure.
     @Bean
-    HealthIndicator insightsHealthIndicator(Supervisor supervisor) {
+    HealthIndicator insightsHealthIndicator(ProjectionSupervisor supervisor) {
         return () -> {
-            View view = supervisor.view();
+            ProjectionSnapshot view = supervisor.view();
             boolean answers = view.serving()
                     .filter(serving -> serving.streams().state() == KafkaStreams.State.RUNNING)
                     .isPresent();
@@ -32,7 +32,7 @@ class WebConfiguration {
     }
 
     @Bean
-    MeterBinder offsetsBehind(Supervisor supervisor) {
+    MeterBinder offsetsBehind(ProjectionSupervisor supervisor) {
         return Gauge.builder(
                 "insights.offsets.behind",
                 () -> supervisor

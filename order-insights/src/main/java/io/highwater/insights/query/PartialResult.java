@@ -1,6 +1,6 @@
 package io.highwater.insights.query;
 
-import io.highwater.insights.model.Durations;
+import io.highwater.insights.model.DurationHistogram;
 import io.highwater.insights.model.Fact;
 import io.highwater.insights.model.Sales;
 import io.highwater.insights.model.Totals;
@@ -11,27 +11,27 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/// What some partitions contribute to the answer to a [Question]. What was not asked for is empty.
+/// What some partitions contribute to the answer to a [InsightsQuery]. What was not asked for is empty.
 ///
 /// @param pieces   by SKU
 /// @param outcomes by the outcome of the saga
-public record Share(
+public record PartialResult(
         Totals totals,
-        Map<String, Durations> outcomes,
+        Map<String, DurationHistogram> outcomes,
         Map<Instant, Sales> minutes,
         Map<String, Long> pieces,
         List<Fact.Placement> openOrders) {
-    static final Share NONE = new Share(Totals.NONE, Map.of(), Map.of(), Map.of(), List.of());
+    static final PartialResult NONE = new PartialResult(Totals.NONE, Map.of(), Map.of(), Map.of(), List.of());
 
     /// What a customer may see.
-    public Share onlyOpenOrders() {
-        return new Share(Totals.NONE, Map.of(), Map.of(), Map.of(), openOrders);
+    public PartialResult onlyOpenOrders() {
+        return new PartialResult(Totals.NONE, Map.of(), Map.of(), Map.of(), openOrders);
     }
 
-    Share plus(Share other) {
-        return new Share(
+    PartialResult plus(PartialResult other) {
+        return new PartialResult(
                 totals.plus(other.totals),
-                sum(outcomes, other.outcomes, Durations::plus),
+                sum(outcomes, other.outcomes, DurationHistogram::plus),
                 sum(minutes, other.minutes, Sales::plus),
                 sum(pieces, other.pieces, Long::sum),
                 Stream.concat(openOrders.stream(), other.openOrders.stream()).toList());

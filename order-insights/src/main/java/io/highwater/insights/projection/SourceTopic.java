@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 ///
 /// @param starts   the first offset of each partition
 /// @param topicIds of the cluster's topics, by name
-record Source(Map<TopicPartition, Long> starts, Map<String, String> topicIds) {
+record SourceTopic(Map<TopicPartition, Long> starts, Map<String, String> topicIds) {
     int partitions() {
         return starts.size();
     }

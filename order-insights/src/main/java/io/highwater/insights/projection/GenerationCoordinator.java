@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
 /// Runs on this instance the generations that the [GenerationLog] names, and writes there what it learns about them.
 ///
 /// Not thread-safe.
-final class Generations implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
+final class GenerationCoordinator implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GenerationCoordinator.class);
 
-    private final Cluster cluster;
+    private final ClusterAdmin cluster;
     private final GenerationLog log;
     private final Path folder;
     private final InsightsSettings settings;
@@ -34,7 +34,7 @@ final class Generations implements AutoCloseable {
     private String sourceId = "";
     private int deletedBefore;
 
-    Generations(Cluster cluster, Path folder, InsightsSettings settings, HostInfo self) {
+    GenerationCoordinator(ClusterAdmin cluster, Path folder, InsightsSettings settings, HostInfo self) {
         this.cluster = cluster;
         this.log = cluster.generations();
         this.folder = folder;
@@ -42,8 +42,8 @@ final class Generations implements AutoCloseable {
         this.self = self;
     }
 
-    View step() throws ExecutionException, InterruptedException {
-        Source source = look();
+    ProjectionSnapshot step() throws ExecutionException, InterruptedException {
+        SourceTopic source = look();
         if (log.newest().filter(source::fits).isEmpty() && loss(source).isEmpty()) {
             begin(source, false);
         }
@@ -62,7 +62,7 @@ final class Generations implements AutoCloseable {
             progress.put(generation.number(), run(generation, source));
         }
         ends = present;
-        return new View(
+        return new ProjectionSnapshot(
                 log.serving().flatMap(serving -> running(serving, progress)),
                 log.building().flatMap(building -> running(building, progress)),
                 log.serving()
@@ -80,14 +80,14 @@ final class Generations implements AutoCloseable {
         }
         int serving = log.serving().map(Generation::number).orElse(0);
         if (deletedBefore < serving && cluster.deleteBefore(serving)) {
-            StateFolder.deleteBefore(folder, serving);
+            StateDirectory.deleteBefore(folder, serving);
             deletedBefore = serving;
         }
     }
 
     /// Returns the number of the generation that is being built, which may have begun earlier.
     int rebuild(boolean force) throws ExecutionException, InterruptedException {
-        Source source = look();
+        SourceTopic source = look();
         if (log.building().filter(building -> mayTakeOver(building, source)).isEmpty()) {
             Optional<String> loss = loss(source);
             if (loss.isPresent() && !force) {
@@ -99,9 +99,9 @@ final class Generations implements AutoCloseable {
     }
 
     /// Also notes the ids of the topics that a generation has got since.
-    private Source look() throws ExecutionException, InterruptedException {
+    private SourceTopic look() throws ExecutionException, InterruptedException {
         log.readToEnd();
-        Source source = cluster.source();
+        SourceTopic source = cluster.source();
         for (Generation generation : wanted()) {
             Generation informed = generation.having(source.topicIds());
             if (!informed.equals(generation)) {
@@ -111,17 +111,17 @@ final class Generations implements AutoCloseable {
         return source;
     }
 
-    private Optional<String> loss(Source source) {
+    private Optional<String> loss(SourceTopic source) {
         return log.serving().flatMap(source::lossAgainst);
     }
 
-    private boolean mayTakeOver(Generation building, Source source) {
+    private boolean mayTakeOver(Generation building, SourceTopic source) {
         return log.serving()
                 .map(serving -> source.mayReplace(serving, building))
                 .orElse(true);
     }
 
-    private void begin(Source source, boolean forced) throws ExecutionException, InterruptedException {
+    private void begin(SourceTopic source, boolean forced) throws ExecutionException, InterruptedException {
         int partitions = source.partitions();
         int number = log.newest().map(Generation::number).orElse(0) + 1;
         boolean resized = log.newest()
@@ -138,7 +138,7 @@ final class Generations implements AutoCloseable {
         return Stream.concat(log.serving().stream(), log.building().stream()).toList();
     }
 
-    private Progress run(Generation generation, Source source) throws ExecutionException, InterruptedException {
+    private Progress run(Generation generation, SourceTopic source) throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> starts = source.starts();
         int number = generation.number();
         Map<TopicPartition, Long> positions = cluster.backlog().positions(Generation.applicationId(number));
@@ -166,12 +166,12 @@ final class Generations implements AutoCloseable {
     }
 
     /// Empty for a generation that another instance began during this step.
-    private Optional<View.Running> running(Generation generation, Map<Integer, Progress> progress) {
+    private Optional<ProjectionSnapshot.Running> running(Generation generation, Map<Integer, Progress> progress) {
         Projection projection = projections.get(generation.number());
         Progress own = progress.get(generation.number());
         return projection == null || own == null
                 ? Optional.empty()
-                : Optional.of(new View.Running(generation, projection.streams(), self, own));
+                : Optional.of(new ProjectionSnapshot.Running(generation, projection.streams(), self, own));
     }
 
     @Override

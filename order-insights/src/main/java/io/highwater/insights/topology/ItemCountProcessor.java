@@ -6,7 +6,7 @@ import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.state.WindowStore;
 
 /// Counts shipped pieces by minute. A query adds the last sixty, which is cheaper than sixty hopping windows.
-final class ItemCount extends ContextualFixedKeyProcessor<byte[], Saga, Void> {
+final class ItemCountProcessor extends ContextualFixedKeyProcessor<byte[], Saga, Void> {
     @Override
     public void process(FixedKeyRecord<byte[], Saga> record) {
         // A replay would otherwise create and delete a database for each hour of the log.

@@ -7,18 +7,18 @@ import java.util.TreeMap;
 /// A histogram. Unlike percentiles, those of several partitions can be added.
 ///
 /// @param buckets how many durations are at most the key, in ms, and above the key before
-public record Durations(long count, long sumMs, long maxMs, SortedMap<Long, Long> buckets) {
+public record DurationHistogram(long count, long sumMs, long maxMs, SortedMap<Long, Long> buckets) {
     private static final int BUCKETS_PER_DOUBLING = 8;
 
-    public static Durations of(long ms) {
+    public static DurationHistogram of(long ms) {
         long width = Math.max(1, Long.highestOneBit(ms) / BUCKETS_PER_DOUBLING);
-        return new Durations(1, ms, ms, new TreeMap<>(Map.of(Math.ceilDiv(ms, width) * width, 1L)));
+        return new DurationHistogram(1, ms, ms, new TreeMap<>(Map.of(Math.ceilDiv(ms, width) * width, 1L)));
     }
 
-    public Durations plus(Durations other) {
+    public DurationHistogram plus(DurationHistogram other) {
         var sum = new TreeMap<>(buckets);
         other.buckets.forEach((bound, number) -> sum.merge(bound, number, Long::sum));
-        return new Durations(count + other.count, sumMs + other.sumMs, Math.max(maxMs, other.maxMs), sum);
+        return new DurationHistogram(count + other.count, sumMs + other.sumMs, Math.max(maxMs, other.maxMs), sum);
     }
 
     /// At most an eighth above the true value.

@@ -27,12 +27,12 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /// The topics and groups of the service. Each call ends within seconds. Not thread-safe.
-record Cluster(Admin admin, Backlog backlog, GenerationLog generations, InsightsSettings.NewTopics shape)
+record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, InsightsSettings.NewTopics shape)
         implements AutoCloseable {
     private static final int TIMEOUT_MS = 8_000;
 
     /// Creates the topics that are missing.
-    static Cluster connect(InsightsSettings settings) throws ExecutionException, InterruptedException {
+    static ClusterAdmin connect(InsightsSettings settings) throws ExecutionException, InterruptedException {
         Map<String, Object> client = settings.client();
         client.putAll(Map.of(
                 "default.api.timeout.ms",
@@ -47,7 +47,7 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations, Insights
         var admin = Admin.create(client);
         try {
             createTopics(admin, settings.topics());
-            return new Cluster(admin, new Backlog(admin, client), new GenerationLog(client), settings.topics());
+            return new ClusterAdmin(admin, new Backlog(admin, client), new GenerationLog(client), settings.topics());
         } catch (ExecutionException | InterruptedException | KafkaException e) {
             admin.close(Duration.ZERO);
             throw e;
@@ -78,7 +78,7 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations, Insights
     }
 
     /// Creates the topic of the dead letters again if it was deleted: Kafka Streams would fail on the next one.
-    Source source() throws ExecutionException, InterruptedException {
+    SourceTopic source() throws ExecutionException, InterruptedException {
         var ids = new HashMap<String, String>();
         for (TopicListing topic : admin.listTopics().listings().get()) {
             ids.put(topic.name(), topic.topicId().toString());
@@ -98,7 +98,7 @@ record Cluster(Admin admin, Backlog backlog, GenerationLog generations, Insights
         var partitions = source.partitions().stream()
                 .map(partition -> new TopicPartition(source.name(), partition.partition()))
                 .toList();
-        return new Source(backlog.starts(partitions), ids);
+        return new SourceTopic(backlog.starts(partitions), ids);
     }
 
     /// Deletes the groups and changelogs of earlier generations. Returns false if an instance still runs one.

@@ -2,12 +2,12 @@ package io.highwater.insights.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.highwater.insights.model.Durations;
+import io.highwater.insights.model.DurationHistogram;
 import io.highwater.insights.model.Fact;
 import io.highwater.insights.model.Sales;
-import io.highwater.insights.query.Answer;
-import io.highwater.insights.query.Question;
-import io.highwater.insights.query.Share;
+import io.highwater.insights.query.InsightsQuery;
+import io.highwater.insights.query.PartialResult;
+import io.highwater.insights.query.QueryResult;
 import io.highwater.insights.topology.StateStores;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /// The bodies of the answers.
-final class Reports {
-    private Reports() {}
+final class Responses {
+    private Responses() {}
 
     record Overview(
             int generation,
@@ -32,21 +32,21 @@ final class Reports {
             List<String> warnings) {
         private static final int BEST_SELLERS = 10;
 
-        static Question question() {
-            return Question.TOTALS.withMinutes(lastHour()).withPieces(lastHour());
+        static InsightsQuery question() {
+            return InsightsQuery.TOTALS.withMinutes(lastHour()).withPieces(lastHour());
         }
 
-        static Overview of(Answer answer) {
-            Share sum = answer.sum();
+        static Overview of(QueryResult result) {
+            PartialResult sum = result.sum();
             return new Overview(
-                    answer.generation(),
+                    result.generation(),
                     sum.totals().sales(),
                     sum.totals().late(),
                     sum.totals().deadLetters(),
                     Minute.all(sum),
                     Item.best(sum, BEST_SELLERS),
                     Outcome.all(sum),
-                    answer.warnings());
+                    result.warnings());
         }
     }
 
@@ -56,13 +56,13 @@ final class Reports {
             List<T> items,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<UUID> next,
             List<String> warnings) {
-        static <T> Listing<T> of(Answer answer, Function<Share, List<T>> items) {
-            return new Listing<>(answer.generation(), items.apply(answer.sum()), Optional.empty(), answer.warnings());
+        static <T> Listing<T> of(QueryResult result, Function<PartialResult, List<T>> items) {
+            return new Listing<>(result.generation(), items.apply(result.sum()), Optional.empty(), result.warnings());
         }
     }
 
     record Minute(Instant minute, @JsonUnwrapped Sales sales) {
-        static List<Minute> all(Share sum) {
+        static List<Minute> all(PartialResult sum) {
             return sum.minutes().entrySet().stream()
                     .map(minute -> new Minute(minute.getKey(), minute.getValue()))
                     .toList();
@@ -70,7 +70,7 @@ final class Reports {
     }
 
     record Item(String sku, long pieces) {
-        static List<Item> best(Share sum, int limit) {
+        static List<Item> best(PartialResult sum, int limit) {
             return sum.pieces().entrySet().stream()
                     .map(item -> new Item(item.getKey(), item.getValue()))
                     .sorted(Comparator.comparingLong(Item::pieces).reversed())
@@ -80,13 +80,13 @@ final class Reports {
     }
 
     record Outcome(String outcome, long count, long meanMs, long p50Ms, long p99Ms, long maxMs) {
-        static List<Outcome> all(Share sum) {
+        static List<Outcome> all(PartialResult sum) {
             return sum.outcomes().entrySet().stream()
                     .map(outcome -> of(outcome.getKey(), outcome.getValue()))
                     .toList();
         }
 
-        private static Outcome of(String outcome, Durations times) {
+        private static Outcome of(String outcome, DurationHistogram times) {
             return new Outcome(
                     outcome,
                     times.count(),
@@ -104,8 +104,8 @@ final class Reports {
     }
 
     /// With the minutes of clocks that are ahead.
-    static Question.Span lastHour() {
+    static InsightsQuery.Span lastHour() {
         Instant now = Instant.now();
-        return new Question.Span(now.minus(StateStores.ITEMS_KEPT), now.plus(StateStores.ITEMS_KEPT));
+        return new InsightsQuery.Span(now.minus(StateStores.ITEMS_KEPT), now.plus(StateStores.ITEMS_KEPT));
     }
 }

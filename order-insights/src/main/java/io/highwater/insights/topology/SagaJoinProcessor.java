@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Joins the stream of placements with the stream of endings, by order. Whichever half comes first waits for the other.
 /// `KStream.join` would forget it after a window, but a saga may wait days for an operator.
-public final class SagaJoin extends ContextualFixedKeyProcessor<byte[], SagaJoin.Half, Saga> {
+public final class SagaJoinProcessor extends ContextualFixedKeyProcessor<byte[], SagaJoinProcessor.Half, Saga> {
     /// Has one of the two.
     public record Half(Fact.@Nullable Placement placement, Fact.@Nullable Ending ending) {}
 
@@ -21,7 +21,7 @@ public final class SagaJoin extends ContextualFixedKeyProcessor<byte[], SagaJoin
         return placements
                 .mapValues(placement -> new Half(placement, null))
                 .merge(endings.mapValues(ending -> new Half(null, ending)))
-                .processValues(SagaJoin::new, StateStores.HALVES, StateStores.TOTALS);
+                .processValues(SagaJoinProcessor::new, StateStores.HALVES, StateStores.TOTALS);
     }
 
     /// What the keys of one customer begin with, and those of no other.

@@ -1,9 +1,9 @@
 package io.highwater.insights.web;
 
 import io.highwater.insights.projection.UnavailableException;
-import io.highwater.insights.query.Queries;
-import io.highwater.insights.query.Share;
-import io.highwater.insights.query.ShareRequest;
+import io.highwater.insights.query.InteractiveQueryService;
+import io.highwater.insights.query.PartialResult;
+import io.highwater.insights.query.PartialResultRequest;
 import io.highwater.rest.Caller;
 import java.util.Objects;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -12,15 +12,15 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// What the instances ask each other, with the token of their caller.
 @RestController
-class SharesController {
-    private final Queries queries;
+class PartialResultController {
+    private final InteractiveQueryService queries;
 
-    SharesController(Queries queries) {
+    PartialResultController(InteractiveQueryService queries) {
         this.queries = queries;
     }
 
-    @PostMapping(ShareRequest.PATH)
-    Share share(@RequestBody ShareRequest request) {
+    @PostMapping(PartialResultRequest.PATH)
+    PartialResult share(@RequestBody PartialResultRequest request) {
         Caller caller = Caller.current();
         request.question().openOrders().ifPresent(page -> {
             caller.own(page.userId());
@@ -28,8 +28,8 @@ class SharesController {
         });
         InsightsController.require(
                 request.partitions().stream().allMatch(Objects::nonNull), "partitions must be numbers");
-        Share share =
+        PartialResult partial =
                 queries.askHere(request).orElseThrow(() -> new UnavailableException("these partitions are not here"));
-        return caller.customer().isPresent() ? share.onlyOpenOrders() : share;
+        return caller.customer().isPresent() ? partial.onlyOpenOrders() : partial;
     }
 }

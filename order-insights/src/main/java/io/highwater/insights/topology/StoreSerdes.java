@@ -1,6 +1,6 @@
 package io.highwater.insights.topology;
 
-import io.highwater.insights.model.Durations;
+import io.highwater.insights.model.DurationHistogram;
 import io.highwater.insights.model.Sales;
 import io.highwater.insights.model.Totals;
 import java.nio.ByteBuffer;
@@ -14,18 +14,19 @@ import org.apache.kafka.common.serialization.Serdes;
 import tools.jackson.databind.json.JsonMapper;
 
 /// How values are stored. Sums are read and written for every event, so they are plain numbers of 64 bits.
-final class StoreFormats {
+final class StoreSerdes {
     private static final int SALES_NUMBERS = 7;
 
-    static final Serde<Sales> SALES = numbers(_ -> SALES_NUMBERS, StoreFormats::putSales, StoreFormats::getSales);
+    static final Serde<Sales> SALES = numbers(_ -> SALES_NUMBERS, StoreSerdes::putSales, StoreSerdes::getSales);
     static final Serde<Totals> TOTALS =
-            numbers(_ -> 2 * SALES_NUMBERS + 3, StoreFormats::putTotals, StoreFormats::getTotals);
-    static final Serde<Durations> DURATIONS =
-            numbers(times -> 3 + 2 * times.buckets().size(), StoreFormats::putDurations, StoreFormats::getDurations);
-    static final Serde<SagaJoin.Half> HALF = serde(
-            JsonMapper.shared()::writeValueAsBytes, bytes -> JsonMapper.shared().readValue(bytes, SagaJoin.Half.class));
+            numbers(_ -> 2 * SALES_NUMBERS + 3, StoreSerdes::putTotals, StoreSerdes::getTotals);
+    static final Serde<DurationHistogram> DURATIONS =
+            numbers(times -> 3 + 2 * times.buckets().size(), StoreSerdes::putDurations, StoreSerdes::getDurations);
+    static final Serde<SagaJoinProcessor.Half> HALF = serde(
+            JsonMapper.shared()::writeValueAsBytes,
+            bytes -> JsonMapper.shared().readValue(bytes, SagaJoinProcessor.Half.class));
 
-    private StoreFormats() {}
+    private StoreSerdes() {}
 
     private static void putSales(LongBuffer out, Sales sales) {
         out.put(sales.placed()).put(sales.placedCents()).put(sales.shipped()).put(sales.revenueCents());
@@ -46,13 +47,13 @@ final class StoreFormats {
         return new Totals(getSales(in), getSales(in), in.get(), in.get(), in.get());
     }
 
-    private static void putDurations(LongBuffer out, Durations times) {
+    private static void putDurations(LongBuffer out, DurationHistogram times) {
         out.put(times.count()).put(times.sumMs()).put(times.maxMs());
         times.buckets().forEach((bound, number) -> out.put(bound).put(number));
     }
 
-    private static Durations getDurations(LongBuffer in) {
-        var times = new Durations(in.get(), in.get(), in.get(), new TreeMap<>());
+    private static DurationHistogram getDurations(LongBuffer in) {
+        var times = new DurationHistogram(in.get(), in.get(), in.get(), new TreeMap<>());
         while (in.hasRemaining()) {
             times.buckets().put(in.get(), in.get());
         }

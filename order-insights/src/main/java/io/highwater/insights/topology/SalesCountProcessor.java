@@ -9,10 +9,10 @@ import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.state.KeyValueStore;
 
 /// Sums in tumbling windows with grace. `windowedBy` would drop what comes later; here it stays in the totals.
-final class SalesCount extends ContextualFixedKeyProcessor<byte[], Sales, Void> {
+final class SalesCountProcessor extends ContextualFixedKeyProcessor<byte[], Sales, Void> {
     private final long openForMs;
 
-    SalesCount(Duration grace) {
+    SalesCountProcessor(Duration grace) {
         this.openForMs = StateStores.WINDOW.plus(grace).toMillis();
     }
 

@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-class SourceTest {
+class SourceTopicTest {
     private static final String EVENTS = "orders_events";
     private static final String CHANGELOG = "order-insights-1-totals-changelog";
     private static final Map<String, String> IDS = Map.of(EVENTS, "a", GenerationLog.TOPIC, "b", CHANGELOG, "c");
@@ -43,7 +43,7 @@ class SourceTest {
 
     @Test
     void morePartitionsOfAShortenedLogWaitForAnOperator() {
-        Source grown = source(3, 5, IDS);
+        SourceTopic grown = source(3, 5, IDS);
 
         assertThat(grown.lossAgainst(serving)).get().asString().contains("The first 15 offsets");
         assertThat(grown.trouble(serving, Optional.empty())).contains("3 partitions instead of 2", "forced");
@@ -51,7 +51,7 @@ class SourceTest {
 
     @Test
     void aReplacedChangelogIsNamedAndNeedsNoForce() {
-        Source source = source(2, 0, replaced(CHANGELOG));
+        SourceTopic source = source(2, 0, replaced(CHANGELOG));
 
         assertThat(source.trouble(serving.having(source.topicIds()), Optional.empty()))
                 .contains(CHANGELOG, "too low");
@@ -60,7 +60,7 @@ class SourceTest {
 
     @Test
     void aRebuildThatLosesEventsOnItsWayTakesOverOnlyIfItWasForced() {
-        Source shortened = source(2, 5, IDS);
+        SourceTopic shortened = source(2, 5, IDS);
 
         assertThat(shortened.mayReplace(serving, building(10, true))).isTrue();
         assertThat(shortened.trouble(serving, Optional.of(building(10, false)))).contains("does not take over");
@@ -82,8 +82,8 @@ class SourceTest {
         return ids;
     }
 
-    private static Source source(int partitions, long start, Map<String, String> ids) {
-        return new Source(
+    private static SourceTopic source(int partitions, long start, Map<String, String> ids) {
+        return new SourceTopic(
                 IntStream.range(0, partitions)
                         .boxed()
                         .collect(Collectors.toMap(number -> new TopicPartition(EVENTS, number), _ -> start)),

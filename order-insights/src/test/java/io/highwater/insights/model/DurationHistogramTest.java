@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class DurationsTest {
+class DurationHistogramTest {
     @Test
     void aPercentileIsAtMostAnEighthTooHigh() {
         long[] times = new Random(1)
@@ -14,9 +14,9 @@ class DurationsTest {
                 .mapToLong(power -> (long) Math.exp(power) - 1)
                 .sorted()
                 .toArray();
-        Durations all = Arrays.stream(times)
-                .mapToObj(Durations::of)
-                .reduce(Durations::plus)
+        DurationHistogram all = Arrays.stream(times)
+                .mapToObj(DurationHistogram::of)
+                .reduce(DurationHistogram::plus)
                 .orElseThrow();
 
         for (int percent = 1; percent <= 100; percent++) {

@@ -25,7 +25,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads facts from the payloads of order events. Anything that is accepted here fits into the stores.
-final class Facts {
+final class FactParser {
     private static final long MAX_CENTS = 10_000_000_000_000L;
     private static final int MAX_LINES = 500;
     private static final int MAX_NAME_CHARS = 256;
@@ -44,7 +44,7 @@ final class Facts {
     private static final Set<Class<?>> UNREAD =
             Set.of(OrderConfirmed.class, CancellationRequested.class, ReturnRequested.class, ReturnRejected.class);
 
-    private Facts() {}
+    private FactParser() {}
 
     /// Empty for an event that changes no number.
     ///

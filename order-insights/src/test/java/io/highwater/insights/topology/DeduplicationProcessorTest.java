@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-class DeduplicationTest {
+class DeduplicationProcessorTest {
     private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
     private static final Instant LONG_AGO = NOW.minus(Duration.ofDays(91));
 
@@ -33,7 +33,7 @@ class DeduplicationTest {
             // As an earlier release stored a refund.
             seen.put(id(1).toString(), 4);
             refund(driver, 2, LONG_AGO);
-            for (int fact = 1; fact < Deduplication.SWEEP; fact++) {
+            for (int fact = 1; fact < DeduplicationProcessor.SWEEP; fact++) {
                 refund(driver, 3, NOW);
             }
 

@@ -6,7 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 
 /// How much of the changelogs this instance has yet to read. Thread-safe.
-final class Restoration implements StateRestoreListener {
+final class RestoreProgress implements StateRestoreListener {
     private record Range(long position, long end) {}
 
     private final Map<TopicPartition, Range> ranges = new ConcurrentHashMap<>();

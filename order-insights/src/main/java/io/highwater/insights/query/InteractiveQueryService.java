@@ -3,9 +3,9 @@ package io.highwater.insights.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.insights.projection.Generation;
-import io.highwater.insights.projection.Supervisor;
+import io.highwater.insights.projection.ProjectionSnapshot;
+import io.highwater.insights.projection.ProjectionSupervisor;
 import io.highwater.insights.projection.UnavailableException;
-import io.highwater.insights.projection.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,25 +23,25 @@ import org.springframework.stereotype.Component;
 
 /// An answer has every partition that it concerns, or there is none. Thread-safe.
 @Component
-public final class Queries {
+public final class InteractiveQueryService {
     /// Bridges a short rebalance, and the moment in which instances change over to a new generation.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private final Peers peers = new Peers();
-    private final Supervisor supervisor;
+    private final PeerClient peers = new PeerClient();
+    private final ProjectionSupervisor supervisor;
 
-    Queries(Supervisor supervisor) {
+    InteractiveQueryService(ProjectionSupervisor supervisor) {
         this.supervisor = supervisor;
     }
 
     /// @throws UnavailableException when a partition does not answer for some seconds
-    public Answer ask(Question question, Optional<String> authorization) throws InterruptedException {
-        Instant deadline = Instant.now().plus(PATIENCE);
+    public QueryResult ask(InsightsQuery query, Optional<String> authorization) throws InterruptedException {
+        Instant deadline = Instant.now().plus(TIMEOUT);
         while (true) {
             try {
-                return gather(supervisor.view(), question, authorization);
+                return gather(supervisor.view(), query, authorization);
             } catch (UnavailableException e) {
                 if (Instant.now().isAfter(deadline)) {
                     throw e;
@@ -52,7 +52,7 @@ public final class Queries {
     }
 
     /// Empty unless all of the partitions can be read on this instance.
-    public Optional<Share> askHere(ShareRequest request) {
+    public Optional<PartialResult> askHere(PartialResultRequest request) {
         try {
             return supervisor
                     .view()
@@ -62,19 +62,20 @@ public final class Queries {
                     .filter(running -> !request.standby() || standbysOf(running).containsAll(request.partitions()))
                     .map(running -> request.partitions().stream()
                             .map(number -> request.question()
-                                    .askOf(new Partition(running.streams(), number, request.standby())))
-                            .reduce(Share.NONE, Share::plus));
+                                    .askOf(new LocalPartition(running.streams(), number, request.standby())))
+                            .reduce(PartialResult.NONE, PartialResult::plus));
         } catch (InvalidStateStoreException | IllegalStateException _) {
             return Optional.empty();
         }
     }
 
     /// Asks the active replicas, then standby replicas for what is missing.
-    private Answer gather(View view, Question question, Optional<String> authorization) throws InterruptedException {
-        View.Running serving = view.serving().orElseThrow(() -> new UnavailableException(view.summary()));
-        Set<Integer> missing = partitionsOf(question, serving.generation());
+    private QueryResult gather(ProjectionSnapshot view, InsightsQuery query, Optional<String> authorization)
+            throws InterruptedException {
+        ProjectionSnapshot.Running serving = view.serving().orElseThrow(() -> new UnavailableException(view.summary()));
+        Set<Integer> missing = partitionsOf(query, serving.generation());
         var fromStandby = new TreeSet<Integer>();
-        Share sum = Share.NONE;
+        PartialResult sum = PartialResult.NONE;
         for (boolean standby : List.of(false, true)) {
             if (standby) {
                 fromStandby.addAll(missing);
@@ -85,8 +86,8 @@ public final class Queries {
                 if (there.isEmpty()) {
                     continue;
                 }
-                var request = new ShareRequest(serving.generation().number(), there, standby, question);
-                Optional<Share> share = instance.hostInfo().equals(serving.self())
+                var request = new PartialResultRequest(serving.generation().number(), there, standby, query);
+                Optional<PartialResult> share = instance.hostInfo().equals(serving.self())
                         ? askHere(request)
                         : peers.ask(instance.hostInfo(), request, authorization);
                 if (share.isPresent()) {
@@ -99,13 +100,13 @@ public final class Queries {
             throw new UnavailableException(
                     "partitions %s are moving, or their instance is down; here, %s".formatted(missing, view.summary()));
         }
-        return Answer.of(view, serving, sum, fromStandby);
+        return QueryResult.of(view, serving, sum, fromStandby);
     }
 
     /// A customer is in the partition that Kafka's producer chooses for its key.
-    private static Set<Integer> partitionsOf(Question question, Generation generation) {
+    private static Set<Integer> partitionsOf(InsightsQuery query, Generation generation) {
         int partitions = generation.partitions();
-        return question.openOrders()
+        return query.openOrders()
                 .filter(_ -> !generation.resized())
                 .map(page -> IntStream.of(
                         Utils.toPositive(Utils.murmur2(page.userId().getBytes(UTF_8))) % partitions))
@@ -115,14 +116,14 @@ public final class Queries {
     }
 
     /// A stale query would also read an active replica that is only half restored.
-    private static Set<Integer> standbysOf(View.Running running) {
+    private static Set<Integer> standbysOf(ProjectionSnapshot.Running running) {
         return numbers(instances(running).stream()
                 .filter(instance -> instance.hostInfo().equals(running.self()))
                 .flatMap(instance -> instance.standbyTopicPartitions().stream())
                 .toList());
     }
 
-    private static Collection<StreamsMetadata> instances(View.Running running) {
+    private static Collection<StreamsMetadata> instances(ProjectionSnapshot.Running running) {
         try {
             return running.streams().metadataForAllStreamsClients();
         } catch (InvalidStateStoreException | IllegalStateException _) {

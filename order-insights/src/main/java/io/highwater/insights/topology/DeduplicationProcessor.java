@@ -8,7 +8,7 @@ import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 
 /// Passes each fact on once. Exactly-once processing does not cover an event that is in the log twice, as after a
 /// redrive or when an outbox is read anew.
-final class Deduplication extends ContextualFixedKeyProcessor<byte[], Fact, Fact> {
+final class DeduplicationProcessor extends ContextualFixedKeyProcessor<byte[], Fact, Fact> {
     /// After so many facts, as many orders are swept. An order has two or three facts, so the sweep outruns the growth
     /// of the store, and no step of it is long.
     static final int SWEEP = 1_000;
@@ -18,7 +18,7 @@ final class Deduplication extends ContextualFixedKeyProcessor<byte[], Fact, Fact
     private long facts;
 
     /// @param remember for how long after its last fact an order is remembered at least; zero is for ever
-    Deduplication(Duration remember) {
+    DeduplicationProcessor(Duration remember) {
         this.remember = remember;
     }
 

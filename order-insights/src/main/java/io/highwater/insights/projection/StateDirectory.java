@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.util.FileSystemUtils;
 
 /// The state directory of one instance. It is only a cache of the changelogs, so any of it may be deleted.
-final class StateFolder implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(StateFolder.class);
+final class StateDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
 
     /// Of what is in the stores.
     private static final String VERSION = "v1";
@@ -23,13 +23,13 @@ final class StateFolder implements AutoCloseable {
     private final Path root;
     private final FileChannel lock;
 
-    private StateFolder(Path root, FileChannel lock) {
+    private StateDirectory(Path root, FileChannel lock) {
         this.root = root;
         this.lock = lock;
     }
 
     /// @throws InvalidConfigurationPropertyValueException when it belongs to another user or another instance
-    static StateFolder open(Path root) {
+    static StateDirectory open(Path root) {
         try {
             var lock = FileChannel.open(
                     Files.createDirectories(root).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -39,7 +39,7 @@ final class StateFolder implements AutoCloseable {
             }
             // In the temporary folder, each killed process would leave a copy of 15 MB.
             NativeLibraryLoader.getInstance().loadLibrary(root.toString());
-            return new StateFolder(root, lock);
+            return new StateDirectory(root, lock);
         } catch (IOException e) {
             throw unusable(root, FileFault.reason(root, e));
         }

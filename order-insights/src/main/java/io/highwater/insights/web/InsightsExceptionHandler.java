@@ -14,7 +14,7 @@ import org.springframework.web.method.annotation.HandlerMethodValidationExceptio
 /// Why there is no answer, as a problem of RFC 9457.
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
-class Refusals {
+class InsightsExceptionHandler {
     static ProblemDetail problem(UnavailableException cause) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, cause.getMessage());
     }

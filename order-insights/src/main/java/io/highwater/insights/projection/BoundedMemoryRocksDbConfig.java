@@ -8,7 +8,7 @@ import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
 /// All stores share one budget of memory. By default each of them may take 100 MiB, in each partition.
-public final class BoundedRocksDb implements RocksDBConfigSetter {
+public final class BoundedMemoryRocksDbConfig implements RocksDBConfigSetter {
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
     private static final LRUCache CACHE = new LRUCache(40 * MIB, 0);

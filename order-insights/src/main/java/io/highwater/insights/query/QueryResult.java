@@ -1,7 +1,7 @@
 package io.highwater.insights.query;
 
 import io.highwater.insights.model.Sales;
-import io.highwater.insights.projection.View;
+import io.highwater.insights.projection.ProjectionSnapshot;
 import io.highwater.insights.topology.InsightsTopology;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +10,9 @@ import java.util.Set;
 /// The sum of all partitions that a question concerns.
 ///
 /// @param warnings why it may differ from the order database
-public record Answer(int generation, Share sum, List<String> warnings) {
-    static Answer of(View view, View.Running serving, Share sum, Set<Integer> fromStandby) {
+public record QueryResult(int generation, PartialResult sum, List<String> warnings) {
+    static QueryResult of(
+            ProjectionSnapshot view, ProjectionSnapshot.Running serving, PartialResult sum, Set<Integer> fromStandby) {
         var warnings = new ArrayList<String>();
         if (!view.trouble().isEmpty() || serving.progress().offsetsBehind() > 0) {
             warnings.add(view.summary());
@@ -36,7 +37,7 @@ public record Answer(int generation, Share sum, List<String> warnings) {
                 warnings,
                 sum.totals().unjoined(),
                 "orders ended without a known placement; they are in no revenue, item or saga");
-        return new Answer(serving.generation().number(), sum, warnings);
+        return new QueryResult(serving.generation().number(), sum, warnings);
     }
 
     private static void warn(List<String> warnings, long count, String what) {

@@ -17,24 +17,24 @@ import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
 /// The other instances. Thread-safe.
-final class Peers {
+final class PeerClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Api api = client();
 
     interface Api {
         @PostExchange
-        Optional<Share> share(
-                URI peer, @RequestBody ShareRequest question, @RequestHeader Optional<String> authorization);
+        Optional<PartialResult> share(
+                URI peer, @RequestBody PartialResultRequest question, @RequestHeader Optional<String> authorization);
     }
 
     /// Empty when the instance is down, or does not have the partitions at the moment.
     ///
     /// @param authorization the header of the caller, so that the other instance checks the same token
-    Optional<Share> ask(HostInfo peer, ShareRequest question, Optional<String> authorization)
+    Optional<PartialResult> ask(HostInfo peer, PartialResultRequest question, Optional<String> authorization)
             throws InterruptedException {
         try {
-            var address = new URI("http", null, peer.host(), peer.port(), ShareRequest.PATH, null, null);
+            var address = new URI("http", null, peer.host(), peer.port(), PartialResultRequest.PATH, null, null);
             return api.share(address, question, authorization);
         } catch (RestClientException | URISyntaxException _) {
             // The client reports an interrupt as a failed call.

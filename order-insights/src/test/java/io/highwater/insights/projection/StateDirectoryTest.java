@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-class StateFolderTest {
+class StateDirectoryTest {
     @Test
     void onlyStateOfAnotherClusterIsOfferedForDeletion(@TempDir Path root) throws IOException {
         var log = new ListAppender<ILoggingEvent>();
         log.start();
-        ((Logger) LoggerFactory.getLogger(StateFolder.class)).addAppender(log);
+        ((Logger) LoggerFactory.getLogger(StateDirectory.class)).addAppender(log);
         Files.createDirectory(root.resolve("lost+found"));
-        try (var folder = StateFolder.open(root)) {
+        try (var folder = StateDirectory.open(root)) {
             Path former = folder.on(new Uuid(1, 1));
 
             folder.on(new Uuid(2, 2));

@@ -22,11 +22,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// The thread that drives the [Generations]. It waits for a cluster that is down, and says so. Thread-safe.
+/// The thread that drives the [GenerationCoordinator]. It waits for a cluster that is down, and says so. Thread-safe.
 @Component
-public final class Supervisor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-    private static final long PATIENCE_MS = 8_000;
+public final class ProjectionSupervisor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ProjectionSupervisor.class);
+    private static final long TIMEOUT_MS = 8_000;
 
     /// A process that starts on a busy machine misses its time limit now and then, through no fault of the cluster.
     private static final int TIMEOUTS_OF_A_START = 2;
@@ -34,12 +34,12 @@ public final class Supervisor implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("supervisor").factory());
     private final InsightsSettings settings;
-    private volatile View view = View.STARTING;
-    private volatile @Nullable StateFolder folder;
-    private volatile @Nullable Generations generations;
+    private volatile ProjectionSnapshot view = ProjectionSnapshot.STARTING;
+    private volatile @Nullable StateDirectory folder;
+    private volatile @Nullable GenerationCoordinator generations;
     private int timeouts;
 
-    Supervisor(InsightsSettings settings) {
+    ProjectionSupervisor(InsightsSettings settings) {
         this.settings = settings;
     }
 
@@ -49,7 +49,7 @@ public final class Supervisor implements AutoCloseable {
         return new OwnHost(settings.insights().advertisedHost());
     }
 
-    public View view() {
+    public ProjectionSnapshot view() {
         return view;
     }
 
@@ -58,13 +58,13 @@ public final class Supervisor implements AutoCloseable {
     /// @throws RebuildRefusedException when counted events are no longer in the log, unless `force`
     /// @throws UnavailableException when the cluster does not answer
     public int rebuild(boolean force) throws InterruptedException {
-        Generations connected = generations;
+        GenerationCoordinator connected = generations;
         if (connected == null) {
             throw new UnavailableException(view.summary());
         }
         Future<Integer> begun = thread.submit(() -> connected.rebuild(force));
         try {
-            return begun.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return begun.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             begun.cancel(false);
             throw switch (e.getCause()) {
@@ -86,17 +86,17 @@ public final class Supervisor implements AutoCloseable {
         var self = new HostInfo(
                 host.matches("0\\.0\\.0\\.0|::") ? InetAddress.getLocalHost().getHostAddress() : host,
                 server.getWebServer().getPort());
-        StateFolder opened =
-                StateFolder.open(Path.of(settings.insights().stateDirectory()).toAbsolutePath());
+        StateDirectory opened = StateDirectory.open(
+                Path.of(settings.insights().stateDirectory()).toAbsolutePath());
         folder = opened;
         thread.scheduleWithFixedDelay(
                 () -> step(opened, self), 0, settings.insights().step().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void step(StateFolder folder, HostInfo self) {
+    private void step(StateDirectory folder, HostInfo self) {
         String before = view.summary();
         try {
-            Generations connected = generations == null ? connect(folder, self) : generations;
+            GenerationCoordinator connected = generations == null ? connect(folder, self) : generations;
             generations = connected;
             view = connected.step();
             connected.tidy();
@@ -108,7 +108,7 @@ public final class Supervisor implements AutoCloseable {
             view = view.with("Kafka Streams cannot start with the state in %s: %s"
                     .formatted(settings.insights().stateDirectory(), e));
         } catch (ExecutionException | RuntimeException e) {
-            boolean isSlowStart = view.equals(View.STARTING)
+            boolean isSlowStart = view.equals(ProjectionSnapshot.STARTING)
                     && e.getCause() instanceof org.apache.kafka.common.errors.TimeoutException
                     && ++timeouts <= TIMEOUTS_OF_A_START;
             view = isSlowStart ? view : view.with(settings.explain(e));
@@ -118,11 +118,11 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    private Generations connect(StateFolder folder, HostInfo self)
+    private GenerationCoordinator connect(StateDirectory folder, HostInfo self)
             throws ExecutionException, InterruptedException, IOException {
-        Cluster cluster = Cluster.connect(settings);
+        ClusterAdmin cluster = ClusterAdmin.connect(settings);
         try {
-            return new Generations(cluster, folder.on(cluster.identity()), settings, self);
+            return new GenerationCoordinator(cluster, folder.on(cluster.identity()), settings, self);
         } catch (ExecutionException | IOException e) {
             cluster.close();
             throw e;

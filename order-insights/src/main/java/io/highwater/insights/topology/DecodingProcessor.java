@@ -14,7 +14,7 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a record into a fact with the time at which it happened, or into a dead letter.
-final class Decoding extends ContextualProcessor<byte[], byte[], byte[], Decoding.Result> {
+final class DecodingProcessor extends ContextualProcessor<byte[], byte[], byte[], DecodingProcessor.Result> {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
 
     /// One event from further ahead would close every window.
@@ -41,7 +41,7 @@ final class Decoding extends ContextualProcessor<byte[], byte[], byte[], Decodin
     public void process(Record<byte[], byte[]> record) {
         Optional<Fact> fact;
         try {
-            fact = Facts.read(typeOf(record), orEmpty(record.value()));
+            fact = FactParser.read(typeOf(record), orEmpty(record.value()));
             fact.ifPresent(read -> requirePlausible(read.at(), record));
             fact.ifPresent(this::requireRemembered);
         } catch (IllegalArgumentException e) {

@@ -10,7 +10,7 @@ import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 /// The committed state of one partition on this instance.
 ///
 /// @param isStandby whether a replica is asked, which may be behind
-record Partition(KafkaStreams streams, int number, boolean isStandby) {
+record LocalPartition(KafkaStreams streams, int number, boolean isStandby) {
     <V> ReadOnlyKeyValueStore<String, V> table(String name) {
         return store(name, QueryableStoreTypes.<String, V>keyValueStore());
     }

@@ -1,10 +1,10 @@
 package io.highwater.insights.query;
 
-import io.highwater.insights.model.Durations;
+import io.highwater.insights.model.DurationHistogram;
 import io.highwater.insights.model.Fact;
 import io.highwater.insights.model.Sales;
 import io.highwater.insights.model.Totals;
-import io.highwater.insights.topology.SagaJoin;
+import io.highwater.insights.topology.SagaJoinProcessor;
 import io.highwater.insights.topology.StateStores;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /// What a partition is asked for besides its totals and outcomes.
-public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<Page> openOrders) {
-    public static final Question TOTALS = new Question(Optional.empty(), Optional.empty(), Optional.empty());
+public record InsightsQuery(Optional<Span> minutes, Optional<Span> pieces, Optional<Page> openOrders) {
+    public static final InsightsQuery TOTALS = new InsightsQuery(Optional.empty(), Optional.empty(), Optional.empty());
 
     /// The windows that begin from `from` to `to`, both included.
     public record Span(Instant from, Instant to) {
@@ -31,21 +31,21 @@ public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<P
     /// Orders of one customer by their ids, which rise with time.
     public record Page(String userId, Optional<UUID> after, int limit) {}
 
-    public Question withMinutes(Span span) {
-        return new Question(Optional.of(span), pieces, openOrders);
+    public InsightsQuery withMinutes(Span span) {
+        return new InsightsQuery(Optional.of(span), pieces, openOrders);
     }
 
-    public Question withPieces(Span span) {
-        return new Question(minutes, Optional.of(span), openOrders);
+    public InsightsQuery withPieces(Span span) {
+        return new InsightsQuery(minutes, Optional.of(span), openOrders);
     }
 
-    public Question withOpenOrders(Page page) {
-        return new Question(minutes, pieces, Optional.of(page));
+    public InsightsQuery withOpenOrders(Page page) {
+        return new InsightsQuery(minutes, pieces, Optional.of(page));
     }
 
     /// @throws InvalidStateStoreException when the partition is not here, or is being restored
-    Share askOf(Partition partition) {
-        return new Share(
+    PartialResult askOf(LocalPartition partition) {
+        return new PartialResult(
                 Objects.requireNonNullElse(
                         partition.<Totals>table(StateStores.TOTALS).get(StateStores.ALL), Totals.NONE),
                 outcomesOf(partition),
@@ -54,15 +54,16 @@ public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<P
                 openOrders.map(page -> openOrdersOf(partition, page)).orElse(List.of()));
     }
 
-    private static Map<String, Durations> outcomesOf(Partition partition) {
-        var outcomes = new HashMap<String, Durations>();
-        try (var entries = partition.<Durations>table(StateStores.OUTCOMES).all()) {
+    private static Map<String, DurationHistogram> outcomesOf(LocalPartition partition) {
+        var outcomes = new HashMap<String, DurationHistogram>();
+        try (var entries =
+                partition.<DurationHistogram>table(StateStores.OUTCOMES).all()) {
             entries.forEachRemaining(entry -> outcomes.put(entry.key, entry.value));
         }
         return outcomes;
     }
 
-    private static Map<Instant, Sales> minutesOf(Partition partition, Span span) {
+    private static Map<Instant, Sales> minutesOf(LocalPartition partition, Span span) {
         var minutes = new HashMap<Instant, Sales>();
         try (var windows =
                 partition.<Sales>windows(StateStores.MINUTES).fetch(StateStores.ALL, span.from(), span.to())) {
@@ -71,7 +72,7 @@ public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<P
         return minutes;
     }
 
-    private static Map<String, Long> piecesOf(Partition partition, Span span) {
+    private static Map<String, Long> piecesOf(LocalPartition partition, Span span) {
         var pieces = new HashMap<String, Long>();
         try (var windows = partition.<Long>windows(StateStores.ITEMS).fetchAll(span.from(), span.to())) {
             windows.forEachRemaining(window -> pieces.merge(window.key.key(), window.value, Long::sum));
@@ -79,12 +80,13 @@ public record Question(Optional<Span> minutes, Optional<Span> pieces, Optional<P
         return pieces;
     }
 
-    private static List<Fact.Placement> openOrdersOf(Partition partition, Page page) {
+    private static List<Fact.Placement> openOrdersOf(LocalPartition partition, Page page) {
         var open = new ArrayList<Fact.Placement>();
-        String prefix = SagaJoin.keyPrefix(page.userId());
+        String prefix = SagaJoinProcessor.keyPrefix(page.userId());
         // A tilde sorts after every character of an id.
         String first = prefix + page.after().map(id -> id + "~").orElse("");
-        try (var halves = partition.<SagaJoin.Half>table(StateStores.HALVES).range(first, prefix + "~")) {
+        try (var halves =
+                partition.<SagaJoinProcessor.Half>table(StateStores.HALVES).range(first, prefix + "~")) {
             while (open.size() < page.limit() && halves.hasNext()) {
                 Optional.ofNullable(halves.next().value.placement()).ifPresent(open::add);
             }

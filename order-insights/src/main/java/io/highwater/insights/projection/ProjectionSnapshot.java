@@ -8,8 +8,8 @@ import org.apache.kafka.streams.state.HostInfo;
 /// What queries know of the projections at one moment.
 ///
 /// @param trouble why this view may be outdated; else empty
-public record View(Optional<Running> serving, Optional<Running> building, String trouble) {
-    static final View STARTING = new View(Optional.empty(), Optional.empty(), "");
+public record ProjectionSnapshot(Optional<Running> serving, Optional<Running> building, String trouble) {
+    static final ProjectionSnapshot STARTING = new ProjectionSnapshot(Optional.empty(), Optional.empty(), "");
 
     /// @param self how this instance is named in the metadata of `streams`
     public record Running(Generation generation, KafkaStreams streams, HostInfo self, Progress progress) {}
@@ -26,7 +26,7 @@ public record View(Optional<Running> serving, Optional<Running> building, String
         return parts.isEmpty() ? "the service is starting" : String.join("; ", parts);
     }
 
-    View with(String trouble) {
-        return new View(serving, building, trouble);
+    ProjectionSnapshot with(String trouble) {
+        return new ProjectionSnapshot(serving, building, trouble);
     }
 }
