@@ -1,5 +1,12 @@
 package io.highwater.saga;
 
+import io.highwater.saga.internal.deadline.DeadlineProcessor;
+import io.highwater.saga.internal.deadline.DeadlineWatermark;
+import io.highwater.saga.internal.execution.LocalStepKey;
+import io.highwater.saga.internal.execution.RollbackRecorder;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.local.LocalStepWatchdog;
+import io.highwater.saga.internal.messaging.ParkedInputProcessor;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.Version;
 import java.time.Clock;
@@ -30,11 +37,11 @@ public final class DueSagas {
 
     private final SagaStore store;
     private final Set<Version> versions;
-    private final Redelivery redelivery;
-    private final WakeUps wakeUps;
-    private final FailedTurns failures;
-    private final LocalWatchdog locals;
-    private final Watermark watermark;
+    private final ParkedInputProcessor redelivery;
+    private final DeadlineProcessor deadlines;
+    private final RollbackRecorder failures;
+    private final LocalStepWatchdog locals;
+    private final DeadlineWatermark watermark;
     private final Clock clock;
     private volatile long lastLookNs = System.nanoTime();
     private volatile Duration delay = Duration.ZERO;
@@ -44,16 +51,16 @@ public final class DueSagas {
     DueSagas(
             SagaStore store,
             Set<Version> versions,
-            Redelivery redelivery,
-            WakeUps wakeUps,
-            FailedTurns failures,
-            LocalWatchdog locals,
-            Watermark watermark,
+            ParkedInputProcessor redelivery,
+            DeadlineProcessor deadlines,
+            RollbackRecorder failures,
+            LocalStepWatchdog locals,
+            DeadlineWatermark watermark,
             Clock clock) {
         this.store = store;
         this.versions = versions;
         this.redelivery = redelivery;
-        this.wakeUps = wakeUps;
+        this.deadlines = deadlines;
         this.failures = failures;
         this.locals = locals;
         this.watermark = watermark;
@@ -109,9 +116,9 @@ public final class DueSagas {
     }
 
     /// What was read may have been parked, so that comes first.
-    private void scan(Instant dueBy, BiConsumer<UUID, LocalCode> localSteps) {
+    private void scan(Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
         int most = redelivery.run(clock.instant()) ? MAX_PER_SCAN : 0;
-        for (int count = 0; count < most && wakeUps.wakeNext(versions, dueBy, localSteps); count++) {
+        for (int count = 0; count < most && deadlines.wakeNext(versions, dueBy, localSteps); count++) {
             lastLookNs = System.nanoTime();
         }
         lastLookNs = System.nanoTime();
@@ -120,7 +127,7 @@ public final class DueSagas {
     private void report(Map<Version, Instant> due, String obstacle, Instant now) {
         var awaited = new TreeSet<>(redelivery.waitingFor());
         due.forEach((version, since) -> {
-            if (since.plus(Mailbox.USUAL_DELAY).isBefore(now)) {
+            if (since.plus(SagaInputQueue.USUAL_DELAY).isBefore(now)) {
                 awaited.add(versions.contains(version) ? obstacle : "an instance that wakes the sagas of " + version);
             }
         });

@@ -17,6 +17,24 @@ import io.highwater.outbox.transaction.TransactionGuard;
 import io.highwater.outbox.transaction.TransactionHeartbeat;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.SagaJson;
+import io.highwater.saga.internal.deadline.DeadlineProcessor;
+import io.highwater.saga.internal.deadline.DeadlineWatermark;
+import io.highwater.saga.internal.deadline.SagaConsumerGroup;
+import io.highwater.saga.internal.execution.DecisionPublisher;
+import io.highwater.saga.internal.execution.RollbackRecorder;
+import io.highwater.saga.internal.execution.SagaExecutor;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.internal.execution.TimelineLogger;
+import io.highwater.saga.internal.local.LocalStepExecutor;
+import io.highwater.saga.internal.local.LocalStepQueue;
+import io.highwater.saga.internal.local.LocalStepWatchdog;
+import io.highwater.saga.internal.messaging.ParkedInputProcessor;
+import io.highwater.saga.internal.messaging.PeerRoutes;
+import io.highwater.saga.internal.messaging.SagaMessageListener;
+import io.highwater.saga.internal.messaging.SagaMessageRouter;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.internal.registry.StrandedSagaCheck;
 import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
@@ -92,170 +110,190 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    Definitions highwaterSagaDefinitions(ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
-        return new Definitions(
+    SagaDefinitionRegistry highwaterSagaDefinitions(
+            ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
+        return new SagaDefinitionRegistry(
                 beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared), settings.strictData()));
     }
 
     /// Before anything listens. With `highwater.schema.mode=none`, a start does not touch the database.
     @Bean
     SmartInitializingSingleton highwaterStrandedSagas(
-            Definitions definitions, SagaViews views, ForeignRoutes foreign, SchemaSettings schema) {
+            SagaDefinitionRegistry definitions, SagaViews views, PeerRoutes peerRoutes, SchemaSettings schema) {
         return () -> {
             if (schema.mode() != SchemaSettings.Mode.NONE) {
-                new StrandedSagas(definitions, views).check(settings.allowStranded());
-                foreign.refresh();
+                new StrandedSagaCheck(definitions, views).check(settings.allowStranded());
+                peerRoutes.refresh();
             }
         };
     }
 
     @Bean
-    SagaOutlet highwaterSagaOutlet(
+    DecisionPublisher highwaterSagaOutlet(
             SagaStore store,
             Outbox outbox,
             ApplicationEventPublisher application,
             DataSource dataSource,
-            ObjectProvider<SagaOutlet.Counter> counter) {
-        return new SagaOutlet(
+            ObjectProvider<DecisionPublisher.Counter> counter) {
+        return new DecisionPublisher(
                 store,
                 outbox,
                 application,
                 new CommitCheck(JdbcClient.create(dataSource)),
-                counter.getIfUnique(() -> SagaOutlet.Counter.NONE),
-                new SagaLog(settings.logBusinessKey()));
+                counter.getIfUnique(() -> DecisionPublisher.Counter.NONE),
+                new TimelineLogger(settings.logBusinessKey()));
     }
 
     @Bean
-    SagaTrace highwaterSagaTrace(ObjectProvider<TraceContext> traces, ObjectProvider<SagaTrace.Spans> spans) {
-        return new SagaTrace(
+    SagaTracing highwaterSagaTrace(ObjectProvider<TraceContext> traces, ObjectProvider<SagaTracing.Spans> spans) {
+        return new SagaTracing(
                 traces.getIfUnique(() -> TraceContext.NONE),
-                spans.getIfUnique(() -> SagaTrace.Spans.NONE),
+                spans.getIfUnique(() -> SagaTracing.Spans.NONE),
                 settings.businessKeyName());
     }
 
     @Bean
-    Turns highwaterSagaTurns(Definitions definitions, SagaStore store, SagaOutlet outlet, LocalQueue localQueue) {
-        return new Turns(definitions, store, outlet, localQueue::add, clock);
+    SagaExecutor highwaterSagaTurns(
+            SagaDefinitionRegistry definitions,
+            SagaStore store,
+            DecisionPublisher publisher,
+            LocalStepQueue localQueue) {
+        return new SagaExecutor(definitions, store, publisher, localQueue::add, clock);
     }
 
     @Bean
-    FailedTurns highwaterSagaFailedTurns(SagaStore store, Turns turns) {
-        return new FailedTurns(store, turns, transactions, clock);
+    RollbackRecorder highwaterSagaFailedTurns(SagaStore store, SagaExecutor executor) {
+        return new RollbackRecorder(store, executor, transactions, clock);
     }
 
     @Bean
-    Mailbox highwaterSagaMailbox(
+    SagaInputQueue highwaterSagaMailbox(
             SagaStore store,
             ParkedInputs parked,
-            Turns turns,
-            FailedTurns failures,
-            Definitions definitions,
+            SagaExecutor executor,
+            RollbackRecorder failures,
+            SagaDefinitionRegistry definitions,
             PayloadReader payloads) {
-        return new Mailbox(store, parked, turns, failures, definitions, payloads, clock);
+        return new SagaInputQueue(store, parked, executor, failures, definitions, payloads, clock);
     }
 
     @Bean
     Sagas highwaterSagas(
-            Definitions definitions, Mailbox mailbox, Turns turns, SagaTrace trace, TransactionGuard guard) {
-        return new Sagas(definitions, mailbox, turns, trace, transactions, guard);
+            SagaDefinitionRegistry definitions,
+            SagaInputQueue inputQueue,
+            SagaExecutor executor,
+            SagaTracing trace,
+            TransactionGuard guard) {
+        return new Sagas(definitions, inputQueue, executor, trace, transactions, guard);
     }
 
     @Bean
-    SagaRecovery highwaterSagaRecovery(Definitions definitions, SagaStore store, Turns turns, PayloadReader payloads) {
-        return new SagaRecovery(definitions, store, turns, payloads, transactions);
+    SagaRecovery highwaterSagaRecovery(
+            SagaDefinitionRegistry definitions, SagaStore store, SagaExecutor executor, PayloadReader payloads) {
+        return new SagaRecovery(definitions, store, executor, payloads, transactions);
     }
 
     @Bean
-    Router highwaterSagaRouter(Definitions definitions, Sagas sagas, Mailbox mailbox) {
-        return new Router(definitions, sagas, mailbox, clock);
+    SagaMessageRouter highwaterSagaRouter(SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue) {
+        return new SagaMessageRouter(definitions, sagas, inputQueue, clock);
     }
 
     @Bean
-    ForeignRoutes highwaterSagaForeignRoutes(
-            Definitions definitions, SagaStore store, DataSource dataSource, Tables tables) {
-        return new ForeignRoutes(
-                definitions.vocabulary(), new SharedRoutes(dataSource, tables), store, transactions, clock);
+    PeerRoutes highwaterSagaForeignRoutes(
+            SagaDefinitionRegistry definitions, SagaStore store, DataSource dataSource, Tables tables) {
+        return new PeerRoutes(
+                definitions.messageTypes(), new SharedRoutes(dataSource, tables), store, transactions, clock);
     }
 
     @Bean
     @ConditionalOnBean(SagaDefinition.class)
-    SagaReceiver highwaterSagaReceiver(
-            Definitions definitions, Router router, ForeignRoutes foreign, Mailbox mailbox, Inbox inbox) {
-        return new SagaReceiver(group, definitions.vocabulary(), router, foreign, mailbox, inbox);
+    SagaMessageListener highwaterSagaReceiver(
+            SagaDefinitionRegistry definitions,
+            SagaMessageRouter router,
+            PeerRoutes peerRoutes,
+            SagaInputQueue inputQueue,
+            Inbox inbox) {
+        return new SagaMessageListener(group, definitions.messageTypes(), router, peerRoutes, inputQueue, inbox);
     }
 
     @Bean
-    LocalQueue highwaterSagaLocalQueue(ObjectProvider<LocalSteps> localSteps) {
-        return new LocalQueue((sagaId, code) -> localSteps.getObject().run(sagaId, code), settings.localThreads());
+    LocalStepQueue highwaterSagaLocalQueue(ObjectProvider<LocalStepExecutor> localSteps) {
+        return new LocalStepQueue((sagaId, code) -> localSteps.getObject().run(sagaId, code), settings.localThreads());
     }
 
     @Bean
-    LocalSteps highwaterSagaLocalSteps(
+    LocalStepExecutor highwaterSagaLocalSteps(
             SagaStore store,
-            Mailbox mailbox,
-            Turns turns,
-            SagaTrace trace,
-            FailedTurns failures,
+            SagaInputQueue inputQueue,
+            SagaExecutor executor,
+            SagaTracing trace,
+            RollbackRecorder failures,
             DataSource dataSource) {
-        return new LocalSteps(store, mailbox, turns, trace, transactions, failures, dataSource);
+        return new LocalStepExecutor(store, inputQueue, executor, trace, transactions, failures, dataSource);
     }
 
     @Bean
-    LocalWatchdog highwaterSagaLocalWatchdog(LocalSteps steps, LocalQueue queue) {
-        return new LocalWatchdog(steps, queue);
+    LocalStepWatchdog highwaterSagaLocalWatchdog(LocalStepExecutor steps, LocalStepQueue queue) {
+        return new LocalStepWatchdog(steps, queue);
     }
 
     @Bean
-    Repeated highwaterSagaLocalTimeouts(LocalWatchdog watchdog, Definitions definitions) {
-        return new Repeated(
-                "saga-local-timeouts", LocalWatchdog.INTERVAL, watchdog::abortOverdue, definitions.hasLocalSteps());
+    PeriodicTask highwaterSagaLocalTimeouts(LocalStepWatchdog watchdog, SagaDefinitionRegistry definitions) {
+        return new PeriodicTask(
+                "saga-local-timeouts", LocalStepWatchdog.INTERVAL, watchdog::abortOverdue, definitions.hasLocalSteps());
     }
 
     @Bean
-    Repeated highwaterSagaLocalFailures(LocalWatchdog watchdog, Definitions definitions) {
-        return new Repeated(
-                "saga-local-failures", LocalWatchdog.INTERVAL, watchdog::noteFailures, definitions.hasLocalSteps());
+    PeriodicTask highwaterSagaLocalFailures(LocalStepWatchdog watchdog, SagaDefinitionRegistry definitions) {
+        return new PeriodicTask(
+                "saga-local-failures", LocalStepWatchdog.INTERVAL, watchdog::noteFailures, definitions.hasLocalSteps());
     }
 
     @Bean
-    WakeUps highwaterSagaWakeUps(SagaStore store, Mailbox mailbox, Turns turns, FailedTurns failures, SagaTrace trace) {
-        return new WakeUps(store, mailbox, turns, failures, trace, transactions, clock);
+    DeadlineProcessor highwaterSagaWakeUps(
+            SagaStore store,
+            SagaInputQueue inputQueue,
+            SagaExecutor executor,
+            RollbackRecorder failures,
+            SagaTracing trace) {
+        return new DeadlineProcessor(store, inputQueue, executor, failures, trace, transactions, clock);
     }
 
     @Bean
-    Redelivery highwaterSagaRedelivery(
+    ParkedInputProcessor highwaterSagaRedelivery(
             SagaStore store,
             ParkedInputs parked,
-            Definitions definitions,
-            Mailbox mailbox,
-            Router router,
-            SagaTrace trace) {
-        return new Redelivery(store, parked, definitions, mailbox, router, trace, transactions, settings.keepEarly());
+            SagaDefinitionRegistry definitions,
+            SagaInputQueue inputQueue,
+            SagaMessageRouter router,
+            SagaTracing trace) {
+        return new ParkedInputProcessor(
+                store, parked, definitions, inputQueue, router, trace, transactions, settings.keepEarly());
     }
 
     @Bean
     DueSagas highwaterDueSagas(
             SagaStore store,
-            Definitions definitions,
-            Redelivery redelivery,
-            WakeUps wakeUps,
-            FailedTurns failures,
-            LocalWatchdog locals,
+            SagaDefinitionRegistry definitions,
+            ParkedInputProcessor redelivery,
+            DeadlineProcessor deadlines,
+            RollbackRecorder failures,
+            LocalStepWatchdog locals,
             Subscriptions subscriptions,
             GroupProgress progress) {
-        var listening = new ListeningGroup(group, definitions.vocabulary().topics(), subscriptions, progress);
-        var watermark = new Watermark(listening, settings, System::nanoTime);
-        return new DueSagas(store, definitions.versions(), redelivery, wakeUps, failures, locals, watermark, clock);
+        var listening = new SagaConsumerGroup(group, definitions.messageTypes().topics(), subscriptions, progress);
+        var watermark = new DeadlineWatermark(listening, settings, System::nanoTime);
+        return new DueSagas(store, definitions.versions(), redelivery, deadlines, failures, locals, watermark, clock);
     }
 
     @Bean
-    Repeated highwaterSagaRouteWatch(ForeignRoutes foreign) {
-        return new Repeated("saga-routes", settings.scanInterval(), foreign::refresh);
+    PeriodicTask highwaterSagaRouteWatch(PeerRoutes peerRoutes) {
+        return new PeriodicTask("saga-routes", settings.scanInterval(), peerRoutes::refresh);
     }
 
     @Bean
-    Repeated highwaterSagaDeadlines(DueSagas dueSagas) {
-        return new Repeated("saga-deadlines", settings.scanInterval(), dueSagas::scanOnceHeard);
+    PeriodicTask highwaterSagaDeadlines(DueSagas dueSagas) {
+        return new PeriodicTask("saga-deadlines", settings.scanInterval(), dueSagas::scanOnceHeard);
     }
 
     @Bean
@@ -272,9 +310,9 @@ public final class SagaAutoConfiguration {
 
     @Bean
     @ConditionalOnSingleCandidate(MeterRegistry.class)
-    Repeated highwaterSagaGauges(SagaMetrics metrics, DueSagas dueSagas) {
+    PeriodicTask highwaterSagaGauges(SagaMetrics metrics, DueSagas dueSagas) {
         metrics.watch(dueSagas);
-        return new Repeated("saga-gauges", settings.metricsInterval(), metrics::refresh);
+        return new PeriodicTask("saga-gauges", settings.metricsInterval(), metrics::refresh);
     }
 
     /// For applications with Actuator.
@@ -282,8 +320,9 @@ public final class SagaAutoConfiguration {
     @ConditionalOnClass(HealthIndicator.class)
     static final class Health {
         @Bean
-        DueSagasHealth deadlinesHealthIndicator(DueSagas dueSagas, SagaSettings settings, ObjectProvider<Clock> clock) {
-            return new DueSagasHealth(dueSagas, settings.scanInterval(), clock.getIfUnique(Clock::systemUTC));
+        DeadlinesHealthIndicator deadlinesHealthIndicator(
+                DueSagas dueSagas, SagaSettings settings, ObjectProvider<Clock> clock) {
+            return new DeadlinesHealthIndicator(dueSagas, settings.scanInterval(), clock.getIfUnique(Clock::systemUTC));
         }
     }
 
@@ -292,11 +331,11 @@ public final class SagaAutoConfiguration {
     @ConditionalOnClass(Tracer.class)
     static final class Tracing {
         @Bean
-        SagaTrace.Spans highwaterSagaSpans(ObjectProvider<Tracer> tracers, ObjectProvider<Propagator> propagators) {
+        SagaTracing.Spans highwaterSagaSpans(ObjectProvider<Tracer> tracers, ObjectProvider<Propagator> propagators) {
             var tracer = tracers.getIfUnique();
             var propagator = propagators.getIfUnique();
             if (tracer == null || propagator == null) {
-                return SagaTrace.Spans.NONE;
+                return SagaTracing.Spans.NONE;
             }
             return (traceparent, name, work) -> {
                 var span = propagator

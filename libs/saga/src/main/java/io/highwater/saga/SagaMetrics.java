@@ -2,6 +2,7 @@ package io.highwater.saga;
 
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.internal.execution.DecisionPublisher;
 import io.highwater.saga.store.SagaViews;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /// Gauges: `saga.active{state}` and `saga.oldest.age{state}` in seconds, of the sagas that have not ended. What happens
 /// to sagas is counted in `saga.events{type,what}`. `saga.deadline.delay` tells by how many seconds the oldest
 /// deadline is overdue.
-final class SagaMetrics implements SagaOutlet.Counter {
+final class SagaMetrics implements DecisionPublisher.Counter {
     private final SagaViews views;
     private final MeterRegistry meters;
     private final Clock clock;

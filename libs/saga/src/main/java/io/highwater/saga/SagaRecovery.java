@@ -10,6 +10,10 @@ import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.Saga;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaHistory;
+import io.highwater.saga.internal.execution.SagaExecutor;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.internal.registry.StrandedSagaException;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.util.HashMap;
@@ -27,21 +31,21 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// Thread-safety: any thread. It joins the caller's transaction, or makes one.
 public final class SagaRecovery {
-    private final Definitions definitions;
+    private final SagaDefinitionRegistry definitions;
     private final SagaStore store;
-    private final Turns turns;
+    private final SagaExecutor executor;
     private final PayloadReader payloads;
     private final TransactionOperations transactions;
 
     SagaRecovery(
-            Definitions definitions,
+            SagaDefinitionRegistry definitions,
             SagaStore store,
-            Turns turns,
+            SagaExecutor executor,
             PayloadReader payloads,
             TransactionOperations transactions) {
         this.definitions = definitions;
         this.store = store;
-        this.turns = turns;
+        this.executor = executor;
         this.payloads = payloads;
         this.transactions = transactions;
     }
@@ -70,7 +74,7 @@ public final class SagaRecovery {
             try {
                 var definition = stored.isPresent() ? definitions.toRun(stored.get()) : definitions.newest(saga.type());
                 return Optional.of(replay(definition, saga, stored.orElse(null), operator, reason));
-            } catch (StrandedException | UndecodableMessageException e) {
+            } catch (StrandedSagaException | UndecodableMessageException e) {
                 return Optional.of(new Decision.Refused(String.valueOf(e.getMessage())));
             }
         });
@@ -86,22 +90,22 @@ public final class SagaRecovery {
         var saga = new Saga<>(logged.id(), logged.businessKey(), data.copy());
         var decision = definitions
                 .machine(definition, saga.data(), data.stored())
-                .replay(saga, historyOf(logged), operator, reason, turns.now());
+                .replay(saga, historyOf(logged), operator, reason, executor.now());
         if (!(decision instanceof Moved moved)) {
             return decision;
         }
         if (stored != null && stored.id().equals(saga.id())) {
-            turns.store(stored.with(stored.data(), Map.of()), moved);
+            executor.store(stored.with(stored.data(), Map.of()), moved);
             return moved;
         }
         if (stored != null) {
             store.delete(stored.id());
         }
-        var row = turns.firstRow(definition, saga, data.stored(), moved.state(), "");
+        var row = executor.firstRow(definition, saga, data.stored(), moved.state(), "");
         if (!store.add(row)) {
             return new Decision.Refused("another saga has just started for " + saga.businessKey());
         }
-        turns.store(row, moved);
+        executor.store(row, moved);
         return moved;
     }
 
@@ -109,12 +113,12 @@ public final class SagaRecovery {
         var commands = new HashSet<UUID>();
         var replies = new HashMap<UUID, Object>();
         for (var envelope : saga.messages()) {
-            commands.add(Mailbox.commandId(envelope.id()));
+            commands.add(SagaInputQueue.commandId(envelope.id()));
             definitions
-                    .vocabulary()
+                    .messageTypes()
                     .classOf(envelope.type())
                     .ifPresent(type -> replies.putIfAbsent(
-                            Mailbox.commandId(envelope.causationId()), payloads.read(envelope, type)));
+                            SagaInputQueue.commandId(envelope.causationId()), payloads.read(envelope, type)));
         }
         return new SagaHistory(UuidV7.timeOf(saga.id()), commands, replies, saga.failure());
     }

@@ -9,6 +9,14 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.internal.execution.BusinessKeys;
+import io.highwater.saga.internal.execution.LocalStepKey;
+import io.highwater.saga.internal.execution.SagaExecutor;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.internal.registry.MessageTypeRegistry;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.internal.registry.StrandedSagaException;
 import io.highwater.saga.store.ParkedInput;
 import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
@@ -28,23 +36,23 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /// Thread-safety: any thread, and any number of instances on one database.
 public final class Sagas {
 
-    private final Definitions definitions;
-    private final Mailbox mailbox;
-    private final Turns turns;
-    private final SagaTrace trace;
+    private final SagaDefinitionRegistry definitions;
+    private final SagaInputQueue inputQueue;
+    private final SagaExecutor executor;
+    private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final TransactionGuard guard;
 
     Sagas(
-            Definitions definitions,
-            Mailbox mailbox,
-            Turns turns,
-            SagaTrace trace,
+            SagaDefinitionRegistry definitions,
+            SagaInputQueue inputQueue,
+            SagaExecutor executor,
+            SagaTracing trace,
             TransactionOperations transactions,
             TransactionGuard guard) {
         this.definitions = definitions;
-        this.mailbox = mailbox;
-        this.turns = turns;
+        this.inputQueue = inputQueue;
+        this.executor = executor;
         this.trace = trace;
         this.transactions = transactions;
         this.guard = guard;
@@ -71,7 +79,7 @@ public final class Sagas {
                             definition.dataType().getName(),
                             data.getClass().getName()));
         }
-        return inTransaction(() -> turns.start(definition, businessKey, data, trace.current())
+        return inTransaction(() -> executor.start(definition, businessKey, data, trace.current())
                 .orElseGet(() -> startAgain(type, businessKey)));
     }
 
@@ -83,13 +91,14 @@ public final class Sagas {
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
         return inTransaction(() -> {
-            var hanging = mailbox.inHangingCode(address);
+            var hanging = inputQueue.inHangingCode(address);
             if (hanging.isPresent()) {
-                mailbox.park(ParkedInput.cancellation(address, reason));
+                inputQueue.park(ParkedInput.cancellation(address, reason));
                 return hanging.map(StoredSaga::state);
             }
-            return mailbox.open(address)
-                    .map(saga -> mailbox.cancel(saga, reason).state());
+            return inputQueue
+                    .open(address)
+                    .map(saga -> inputQueue.cancel(saga, reason).state());
         });
     }
 
@@ -130,7 +139,7 @@ public final class Sagas {
     /// or has ended, or when this instance lacks its version.
     public SortedMap<String, Class<?>> signalsOf(StoredSaga saga) {
         var types = definitions.of(saga).map(it -> it.signalTypes(saga.state())).orElse(Set.of());
-        return Vocabulary.byName(types);
+        return MessageTypeRegistry.byName(types);
     }
 
     /// The definition with the type and the version of this saga; empty when it was removed.
@@ -148,46 +157,53 @@ public final class Sagas {
 
     private UUID startAgain(String type, String businessKey) {
         var address = Address.of(type, businessKey);
-        var known = mailbox.inLocalCode(address).or(() -> mailbox.open(address)).orElseThrow();
-        turns.noteRepeatedStart(known);
+        var known = inputQueue
+                .inLocalCode(address)
+                .or(() -> inputQueue.open(address))
+                .orElseThrow();
+        executor.noteRepeatedStart(known);
         return known.id();
     }
 
     private boolean deliver(Address address, Object message) {
         Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
-        var hanging = mailbox.inHangingCode(address);
+        var hanging = inputQueue.inHangingCode(address);
         if (hanging.isPresent()) {
             return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
-                    && mailbox.park(toPark.apply(address));
+                    && inputQueue.park(toPark.apply(address));
         }
-        return mailbox.open(address)
-                .map(saga -> mailbox.deliver(saga, new Replied(message, Replied.UNSTATED), toPark))
+        return inputQueue
+                .open(address)
+                .map(saga -> inputQueue.deliver(saga, new Replied(message, Replied.UNSTATED), toPark))
                 .filter(moved -> moved.timeline().stream().noneMatch(it -> it.what() == What.ANSWER_IGNORED))
                 .isPresent();
     }
 
-    private Optional<Decision> intervene(UUID sagaId, String action, Function<Turns.Running<?>, Decision> operation) {
-        return inTransaction(() -> mailbox.inHangingCode(Address.of(sagaId))
-                .<Decision>map(saga -> new Decision.Refused(LocalCode.of(saga) + " is still running"))
-                .or(() -> mailbox.open(Address.of(sagaId))
-                        .map(saga -> mailbox.notingFailure(
+    private Optional<Decision> intervene(
+            UUID sagaId, String action, Function<SagaExecutor.Running<?>, Decision> operation) {
+        return inTransaction(() -> inputQueue
+                .inHangingCode(Address.of(sagaId))
+                .<Decision>map(saga -> new Decision.Refused(LocalStepKey.of(saga) + " is still running"))
+                .or(() -> inputQueue
+                        .open(Address.of(sagaId))
+                        .map(saga -> inputQueue.notingFailure(
                                 saga, action, () -> store(saga, action, decide(saga, operation))))));
     }
 
     private Decision store(StoredSaga saga, String action, Decision decision) {
         if (decision instanceof Moved moved) {
-            trace.goOn(saga, "saga " + action, () -> turns.store(saga, moved));
+            trace.continueTrace(saga, "saga " + action, () -> executor.store(saga, moved));
         }
         return decision;
     }
 
-    private Decision decide(StoredSaga saga, Function<Turns.Running<?>, Decision> operation) {
+    private Decision decide(StoredSaga saga, Function<SagaExecutor.Running<?>, Decision> operation) {
         if (saga.state().status().isFinal()) {
             return EndedSaga.REFUSAL;
         }
         try {
-            return operation.apply(turns.running(saga));
-        } catch (StrandedException e) {
+            return operation.apply(executor.running(saga));
+        } catch (StrandedSagaException e) {
             return new Decision.Refused(String.valueOf(e.getMessage()));
         }
     }

@@ -13,6 +13,7 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.internal.messaging.SagaMessageListener;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.StoredSaga;
 import io.highwater.saga.web.SagaEndpointsAutoConfiguration;
@@ -117,7 +118,7 @@ abstract class BareApplication {
 
     /// As one batch.
     static void deliver(ApplicationContext app, String key, String cause, List<Object> replies) {
-        var receiver = app.getBean(SagaReceiver.class);
+        var receiver = app.getBean(SagaMessageListener.class);
         transactions(app)
                 .executeWithoutResult(_ -> BatchWriter.together(() -> replies.forEach(it -> {
                     var envelope = envelope(key, cause, it);

@@ -229,6 +229,6 @@ class FailingCodeIT extends BareApplication {
     }
 
     private static String health(ApplicationContext app) {
-        return app.getBean(DueSagasHealth.class).health().toString();
+        return app.getBean(DeadlinesHealthIndicator.class).health().toString();
     }
 }

@@ -13,6 +13,7 @@ import io.highwater.saga.engine.TripSaga.Denied;
 import io.highwater.saga.engine.TripSaga.SeatBooked;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
+import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.store.ParkedInputs;
 import io.highwater.saga.store.SagaViews;
 import java.time.Duration;
@@ -116,7 +117,7 @@ class ParkedInputsIT extends BareApplication {
             old.getBean(DueSagas.class).scan();
             old.getBean(DueSagas.class).scanOnceHeard();
 
-            assertThat(old.getBean(DueSagasHealth.class).health().toString())
+            assertThat(old.getBean(DeadlinesHealthIndicator.class).health().toString())
                     .contains("WAITING", "1 parked inputs of saga trip version 2", "wakes the sagas of trip version 2");
         });
     }
@@ -212,12 +213,12 @@ class ParkedInputsIT extends BareApplication {
     @Test
     void theScanDeliversInTheTraceAndUnderTheKeyOfTheSaga() {
         var keysInSpans = new CopyOnWriteArrayList<String>();
-        SagaTrace.Spans spans = (_, _, work) -> {
+        SagaTracing.Spans spans = (_, _, work) -> {
             keysInSpans.add(MDC.get("businessKey"));
             work.run();
         };
         application(paying("deposit"))
-                .withBean(SagaTrace.Spans.class, () -> spans, it -> it.setPrimary(true))
+                .withBean(SagaTracing.Spans.class, () -> spans, it -> it.setPrimary(true))
                 .run(app -> {
                     deliver(app, "someone", "", List.of(new Sorry("a")));
                     app.getBean(Sagas.class).start("deposit", "a", ADA);
@@ -275,7 +276,8 @@ class ParkedInputsIT extends BareApplication {
             app.getBean(DueSagas.class).scanOnceHeard();
 
             assertThat(ends).hasSize(1);
-            assertThat(app.getBean(DueSagasHealth.class).health().toString()).contains("3-inputs.sql");
+            assertThat(app.getBean(DeadlinesHealthIndicator.class).health().toString())
+                    .contains("3-inputs.sql");
         });
     }
 

@@ -19,7 +19,7 @@ public final class EndedSaga {
         List<TimelineEntry> noted = switch (event) {
             case SagaEvent.Replied reply -> note(now, What.ANSWER_IGNORED, reply.name() + ": " + WHY);
             case SagaEvent.CancelRequested ignored -> note(now, What.CANCEL_IGNORED, WHY);
-            case SagaEvent.StartedAgain ignored -> note(now, What.START_IGNORED, Turn.STARTED_BEFORE);
+            case SagaEvent.StartedAgain ignored -> note(now, What.START_IGNORED, SagaEventHandler.STARTED_BEFORE);
             case SagaEvent.DeadlinePassed ignored -> List.of();
         };
         return new Moved(state, List.of(), noted);

@@ -31,7 +31,7 @@ public record Exchange<D>(
     public Exchange {
         refusals = Collections.unmodifiableMap(new LinkedHashMap<>(refusals));
         updates = Collections.unmodifiableMap(new LinkedHashMap<>(updates));
-        new Replies<>(success, refusals, updates).requireDistinctMeanings();
+        new ReplyTypes<>(success, refusals, updates).requireDistinctMeanings();
     }
 
     /// One whose replies leave the data as it is.
@@ -106,11 +106,11 @@ public record Exchange<D>(
         return !refusals.isEmpty();
     }
 
-    Replies<D> replies() {
-        return new Replies<>(success, refusals, updates);
+    ReplyTypes<D> replies() {
+        return new ReplyTypes<>(success, refusals, updates);
     }
 
-    private Exchange<D> with(Replies<D> replies) {
+    private Exchange<D> with(ReplyTypes<D> replies) {
         return new Exchange<>(
                 topic, command, success, replies.refusals(), whyNotSkipped, replies.updates(), withoutReply);
     }

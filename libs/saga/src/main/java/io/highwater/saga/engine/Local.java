@@ -22,19 +22,19 @@ public final class Local<D> implements Step<D> {
     private final String name;
     private final Function<Ask<D>, D> code;
     private final @Nullable Consumer<Ask<D>> compensation;
-    private final Replies<D> exceptions;
+    private final ReplyTypes<D> exceptions;
     private final boolean skippable;
     private final @Nullable Duration timeout;
 
     Local(String name, Function<Ask<D>, D> code) {
-        this(name, code, null, Replies.of(null), false, null);
+        this(name, code, null, ReplyTypes.of(null), false, null);
     }
 
     private Local(
             String name,
             Function<Ask<D>, D> code,
             @Nullable Consumer<Ask<D>> compensation,
-            Replies<D> exceptions,
+            ReplyTypes<D> exceptions,
             boolean skippable,
             @Nullable Duration timeout) {
         this.name = name;
@@ -99,7 +99,7 @@ public final class Local<D> implements Step<D> {
         return compensation != null;
     }
 
-    Replies<D> exceptions() {
+    ReplyTypes<D> exceptions() {
         return exceptions;
     }
 

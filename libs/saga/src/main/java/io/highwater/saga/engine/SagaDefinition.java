@@ -81,7 +81,7 @@ public final class SagaDefinition<D> {
                 locals.put(local.name(), local);
             }
         }
-        new DefinitionCheck<>(this).run();
+        new DefinitionValidator<>(this).run();
         routes = Stream.concat(
                         builder.requests.stream(),
                         Stream.concat(replyTypes().stream(), signalTypes().stream())
@@ -94,7 +94,7 @@ public final class SagaDefinition<D> {
     /// @param type    name of this kind of saga, 1 to 32 characters; stored with each saga
     /// @param version from 1; new sagas start under the highest one
     public static <D> Builder<D> of(String type, int version, Class<D> dataType) {
-        DefinitionCheck.requireName("a saga's type", type, MAX_TYPE_CHARS);
+        DefinitionValidator.requireName("a saga's type", type, MAX_TYPE_CHARS);
         if (version < 1) {
             throw new IllegalArgumentException(
                     "the version of saga %s must be at least 1 but is %s".formatted(type, version));
@@ -150,7 +150,7 @@ public final class SagaDefinition<D> {
 
     /// The steps, their replies and their compensations as a [Mermaid](https://mermaid.js.org) flowchart.
     public String toMermaid() {
-        return new Diagram<>(this).draw();
+        return new MermaidDiagram<>(this).draw();
     }
 
     /// By topic, the types of the messages that start, cancel or reply to such a saga.
@@ -260,7 +260,7 @@ public final class SagaDefinition<D> {
         return step.equals(REJECTION) ? List.of(REJECTION) : stageOf(step).names();
     }
 
-    Replies<D> replies(Leg leg, String step) {
+    ReplyTypes<D> replies(Leg leg, String step) {
         return waitOf(step)
                 .map(Wait::messages)
                 .or(() -> localOf(step).map(Local::exceptions))

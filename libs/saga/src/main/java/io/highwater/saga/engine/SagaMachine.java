@@ -31,9 +31,9 @@ public final class SagaMachine<D> {
 
     /// Begins a saga: the commands of its first stage go out. Throws what a function of that stage throws.
     public Moved start(Saga<D> saga, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, initial(now, now), now);
-        new Turn<>(draft).begin();
-        return draft.moved();
+        var decision = new DecisionBuilder<>(definition, copier, saga, initial(now, now), now);
+        new SagaEventHandler<>(decision).begin();
+        return decision.moved();
     }
 
     /// Takes one event. Events that do not fit the state are noted and change nothing else. If the function that takes
@@ -42,73 +42,74 @@ public final class SagaMachine<D> {
         if (state.status().isFinal()) {
             return EndedSaga.on(state, event, now);
         }
-        var draft = new Draft<>(definition, copier, saga, state, now);
-        var turn = new Turn<>(draft);
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        var handler = new SagaEventHandler<>(decision);
         switch (event) {
-            case SagaEvent.Replied reply -> turn.replied(reply);
-            case SagaEvent.DeadlinePassed ignored -> turn.deadlinesPassed(now);
-            case SagaEvent.CancelRequested request -> turn.cancelRequested(request);
-            case SagaEvent.StartedAgain ignored -> turn.startedAgain();
+            case SagaEvent.Replied reply -> handler.replied(reply);
+            case SagaEvent.DeadlinePassed ignored -> handler.deadlinesPassed(now);
+            case SagaEvent.CancelRequested request -> handler.cancelRequested(request);
+            case SagaEvent.StartedAgain ignored -> handler.startedAgain();
         }
-        return draft.moved();
+        return decision.moved();
     }
 
     /// As a [SagaEvent.DeadlinePassed], for a caller that has read the messages only up to some time. Later deadlines
     /// do not count yet.
     public Moved passDeadlines(Saga<D> saga, SagaState state, Instant upTo, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, state, now);
-        new Turn<>(draft).deadlinesPassed(upTo);
-        return draft.moved();
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        new SagaEventHandler<>(decision).deadlinesPassed(upTo);
+        return decision.moved();
     }
 
     /// The code of the [Local] step that is due, if one is. The caller runs it in place of a
     /// [SagaEvent.DeadlinePassed], and reports by [#ran] or [#failed] with the same arguments.
     public Optional<Supplier<D>> dueCode(Saga<D> saga, SagaState state, Instant now) {
-        return new LocalTurn<>(new Draft<>(definition, copier, saga, state, now)).dueCode();
+        return new LocalStepHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now)).dueCode();
     }
 
     /// The due code has returned this data.
     ///
     /// @throws IllegalStateException when none is due
     public Moved ran(Saga<D> saga, SagaState state, D data, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, state, now);
-        new LocalTurn<>(draft).ran(data);
-        return draft.moved();
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        new LocalStepHandler<>(decision).ran(data);
+        return decision.moved();
     }
 
     /// The due code has thrown, and nothing of its work remains.
     ///
     /// @throws IllegalStateException when none is due
     public Moved failed(Saga<D> saga, SagaState state, Throwable thrown, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, state, now);
-        new LocalTurn<>(draft).failed(thrown);
-        return draft.moved();
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        new LocalStepHandler<>(decision).failed(thrown);
+        return decision.moved();
     }
 
     /// Does what an operator asks for, if the state allows it.
     public Decision operate(Saga<D> saga, SagaState state, Operation operation, Instant now) {
         return state.status().isFinal()
                 ? EndedSaga.REFUSAL
-                : new Intervention<>(new Draft<>(definition, copier, saga, state, now)).operated(operation);
+                : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))
+                        .operated(operation);
     }
 
     /// Takes the message of a [Wait] from an operator, unless it would be ignored or its function throws.
     public Decision signal(Saga<D> saga, SagaState state, Object message, String operator, String reason, Instant now) {
         return state.status().isFinal()
                 ? EndedSaga.REFUSAL
-                : new Intervention<>(new Draft<>(definition, copier, saga, state, now))
+                : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))
                         .signalled(message, operator, reason);
     }
 
     /// Stops the timers that are due and calls an operator, for a saga whose turn keeps failing. Runs no function of
     /// the definition.
     public Moved callOperator(Saga<D> saga, SagaState state, String why, Instant now) {
-        var draft = new Draft<>(definition, copier, saga, state, now);
-        var course = new Course<>(draft);
-        draft.awaited().stream()
+        var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
+        var sequencer = new StepSequencer<>(decision);
+        decision.awaited().stream()
                 .filter(awaited -> awaited.isDue(now))
-                .forEach(awaited -> course.callOperator(awaited, why));
-        return draft.moved();
+                .forEach(awaited -> sequencer.callOperator(awaited, why));
+        return decision.moved();
     }
 
     /// Makes the state of a saga anew from its history. Commands without a reply go out again, with all their attempts
@@ -119,8 +120,8 @@ public final class SagaMachine<D> {
         if (!definition.steps().stream().allMatch(step -> definition.sendsCommand(step.name()))) {
             return new Decision.Refused("%s has local steps or waits, which are not in the log".formatted(definition));
         }
-        var draft = new Draft<>(definition, copier, saga, initial(history.startedAt(), now), now);
-        return new Replay<>(draft, history)
+        var decision = new DecisionBuilder<>(definition, copier, saga, initial(history.startedAt(), now), now);
+        return new HistoryReplayer<>(decision, history)
                 .run(new TimelineEntry(now, TimelineEntry.What.REBUILT, operator, "", reason));
     }
 

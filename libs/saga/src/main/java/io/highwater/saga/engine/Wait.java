@@ -25,7 +25,7 @@ public final class Wait<D> implements Step<D> {
 
     private final String name;
     private final Limit<D> limit;
-    private final Replies<D> messages;
+    private final ReplyTypes<D> messages;
     private final boolean continuesOnTimeout;
     private final boolean skippable;
 
@@ -49,10 +49,10 @@ public final class Wait<D> implements Step<D> {
     }
 
     Wait(String name, Limit<D> limit, @Nullable Class<?> message) {
-        this(name, limit, Replies.of(message), message == null, false);
+        this(name, limit, ReplyTypes.of(message), message == null, false);
     }
 
-    private Wait(String name, Limit<D> limit, Replies<D> messages, boolean continuesOnTimeout, boolean skippable) {
+    private Wait(String name, Limit<D> limit, ReplyTypes<D> messages, boolean continuesOnTimeout, boolean skippable) {
         this.name = name;
         this.limit = limit;
         this.messages = messages;
@@ -113,7 +113,7 @@ public final class Wait<D> implements Step<D> {
         return limit.text();
     }
 
-    Replies<D> messages() {
+    ReplyTypes<D> messages() {
         return messages;
     }
 

@@ -26,7 +26,7 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
 
     /// False when the column was changed by hand. Then the column counts.
     boolean matches(String column) {
-        return JsonValues.parse(Columns.json(json)).equals(ExactData::compareScalars, JsonValues.parse(column));
+        return JsonValues.parse(SagaColumns.json(json)).equals(ExactData::compareScalars, JsonValues.parse(column));
     }
 
     private static int compareScalars(JsonNode one, JsonNode other) {

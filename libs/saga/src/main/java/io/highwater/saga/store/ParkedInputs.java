@@ -71,11 +71,11 @@ public final class ParkedInputs {
                 .param("type", address.type())
                 .param("businessKey", address.businessKey())
                 .param("topic", message.topic())
-                .param("key", Columns.text(message.key()))
+                .param("key", SagaColumns.text(message.key()))
                 .param("message", message.type())
                 .param("cause", message.causationId())
                 .param("payload", message.payload())
-                .param("now", Columns.time(now))
+                .param("now", SagaColumns.time(now))
                 .update();
     }
 
@@ -115,7 +115,7 @@ public final class ParkedInputs {
                 OR kind = 'UNREAD' AND concat_ws(' ', saga_type, topic, message_type) = ANY (:routes))
             ORDER BY n LIMIT :limit\
             """.formatted(withSagas())))
-                .param("now", Columns.time(now))
+                .param("now", SagaColumns.time(now))
                 .param("versions", Version.names(versions))
                 .param(
                         "routes",
@@ -138,8 +138,8 @@ public final class ParkedInputs {
             WHERE n = (SELECT n FROM saga_input WHERE n = :n FOR UPDATE SKIP LOCKED)\
             """))
                 .param("n", number)
-                .param("failure", failure == null ? null : Columns.text(failure), Types.VARCHAR)
-                .param("now", Columns.time(now))
+                .param("failure", failure == null ? null : SagaColumns.text(failure), Types.VARCHAR)
+                .param("now", SagaColumns.time(now))
                 .update();
     }
 
@@ -149,7 +149,7 @@ public final class ParkedInputs {
             SELECT count(*), coalesce(s.type || ' version ' || s.version, saga_type) AS saga, min(failure) AS failure
             FROM %s WHERE parked_at < ? AND (kind = 'UNREAD' OR s.saga_id IS NOT NULL) GROUP BY 2 ORDER BY 2\
             """.formatted(withSagas())))
-                .param(Columns.time(before))
+                .param(SagaColumns.time(before))
                 .query((row, index) -> new Held(row.getLong("count"), row.getString("saga"), row.getString("failure")))
                 .list();
     }
@@ -165,7 +165,7 @@ public final class ParkedInputs {
                     OR (saga_type, topic, message_type) NOT IN (SELECT saga_type, topic, message_type FROM saga_route))
                 FOR UPDATE OF i SKIP LOCKED))\
             """.formatted(withSagas())))
-                .param(Columns.time(before))
+                .param(SagaColumns.time(before))
                 .update();
     }
 
@@ -183,7 +183,7 @@ public final class ParkedInputs {
             SELECT n FROM %s WHERE parked_at < ? AND kind <> 'UNREAD' AND s.saga_id IS NULL
             FOR UPDATE OF i SKIP LOCKED\
             """.formatted(withSagas())))
-                .param(Columns.time(before))
+                .param(SagaColumns.time(before))
                 .query(Long.class)
                 .list();
         if (!numbers.isEmpty()) {
@@ -192,7 +192,7 @@ public final class ParkedInputs {
                 SET deferred_until = least(:now + (:now - parked_at), parked_at + :keepMs * interval '1 millisecond')
                 WHERE n = ANY (:numbers) AND NOT EXISTS (SELECT FROM saga_instance s WHERE %s OFFSET 0)\
                 """.formatted(IS_FOR_SAGA)))
-                    .param("now", Columns.time(now))
+                    .param("now", SagaColumns.time(now))
                     .param("keepMs", keep.toMillis())
                     .param("numbers", numbers.toArray(Long[]::new))
                     .update();
@@ -205,7 +205,7 @@ public final class ParkedInputs {
             jdbc.sql(tables.in("""
                 UPDATE saga_input SET deferred_until = NULL WHERE n = ANY (ARRAY(
                     SELECT n FROM saga_input WHERE deferred_until <= ? FOR UPDATE SKIP LOCKED))\
-                """)).param(Columns.time(now)).update();
+                """)).param(SagaColumns.time(now)).update();
         }
     }
 

@@ -89,7 +89,7 @@ public final class SagaStore {
                 .addValue("version", saga.version())
                 .addValue("outline", saga.outline())
                 .addValue("key", saga.businessKey())
-                .addValue("data", Columns.json(saga.data()))
+                .addValue("data", SagaColumns.json(saga.data()))
                 .addValue("traceparent", saga.traceparent());
         return jdbc.sql(tables.in("""
             WITH s AS (
@@ -120,13 +120,13 @@ public final class SagaStore {
     /// @return its last committed state if another transaction has it locked; else empty
     public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
         var condition = address.sagaId() == null ? "type = :type AND business_key = :key" : "saga_id = :id";
-        return jdbc.sql(tables.in(Columns.SELECT_SAGA + """
+        return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + """
             WHERE %1$s AND NOT EXISTS (SELECT FROM saga_instance WHERE %1$s FOR NO KEY UPDATE SKIP LOCKED)\
             """.formatted(condition)))
                 .param("id", address.sagaId())
                 .param("type", address.type())
                 .param("key", address.businessKey())
-                .query(Columns::saga)
+                .query(SagaColumns::saga)
                 .optional();
     }
 
@@ -165,9 +165,9 @@ public final class SagaStore {
     public Map<Version, Instant> dueSince(Instant now) {
         var due = new HashMap<Version, Instant>();
         jdbc.sql(tables.in("SELECT type, version, min(wake_at) FROM saga_instance WHERE wake_at <= ? GROUP BY 1, 2"))
-                .param(Columns.time(now))
+                .param(SagaColumns.time(now))
                 .query(row -> {
-                    due.put(new Version(row.getString("type"), row.getInt("version")), Columns.instant(row, "min"));
+                    due.put(new Version(row.getString("type"), row.getInt("version")), SagaColumns.instant(row, "min"));
                 });
         return due;
     }
@@ -184,7 +184,7 @@ public final class SagaStore {
                 AND array_position(:versions::text[], type || ' version ' || version) IS NOT NULL
             ORDER BY wake_at LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED\
             """))
-                .param("now", Columns.time(now))
+                .param("now", SagaColumns.time(now))
                 .param("versions", Version.names(versions))
                 .query(UUID.class)
                 .optional();
@@ -197,7 +197,7 @@ public final class SagaStore {
 
     /// Stores the next state, data and replies of a saga that the caller has locked.
     public void move(StoredSaga before, StoredSaga after) {
-        var data = after.data().equals(before.data()) ? null : Columns.json(after.data());
+        var data = after.data().equals(before.data()) ? null : SagaColumns.json(after.data());
         changed().add(after.id());
         states.add(List.of(columnsOf(after).addValue("data", data, Types.VARCHAR)));
     }
@@ -217,11 +217,11 @@ public final class SagaStore {
                     AND n > ALL (SELECT n FROM saga_log WHERE saga_id = :id AND what <> :what))\
             """))
                 .param("id", sagaId)
-                .param("at", Columns.time(entry.at()))
+                .param("at", SagaColumns.time(entry.at()))
                 .param("what", entry.what().name())
                 .param("actor", entry.actor())
                 .param("step", entry.step())
-                .param("detail", Columns.text(entry.detail()))
+                .param("detail", SagaColumns.text(entry.detail()))
                 .update();
     }
 
@@ -247,7 +247,7 @@ public final class SagaStore {
             WHERE saga_id = :id AND wake_at IS NOT NULL\
             """))
                 .param("id", sagaId)
-                .param("now", Columns.time(now))
+                .param("now", SagaColumns.time(now))
                 .update();
     }
 
@@ -264,7 +264,7 @@ public final class SagaStore {
     /// Hides a due saga, which the caller has locked, from the scans until then or until it moves.
     public void wakeAt(UUID sagaId, Instant time) {
         jdbc.sql(tables.in("UPDATE saga_instance SET wake_at = ? WHERE saga_id = ?"))
-                .params(Columns.time(time), sagaId)
+                .params(SagaColumns.time(time), sagaId)
                 .update();
     }
 
@@ -289,7 +289,7 @@ public final class SagaStore {
                 ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
             """))
                 .param("firstKept", UuidV7.firstAt(before))
-                .param("before", Columns.time(before))
+                .param("before", SagaColumns.time(before))
                 .param("limit", limit)
                 .update();
     }
@@ -299,11 +299,11 @@ public final class SagaStore {
                 ? "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")"
                 : "false";
         return jdbc.sql(tables.in("SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
-                .formatted(Columns.SAGA, hasParked, condition)));
+                .formatted(SagaColumns.SAGA, hasParked, condition)));
     }
 
     private Optional<StoredSaga> current(JdbcClient.StatementSpec statement) {
-        var select = statement.query((row, number) -> Columns.saga(row, row.getBoolean("has_parked")));
+        var select = statement.query((row, number) -> SagaColumns.saga(row, row.getBoolean("has_parked")));
         var found = select.optional();
         if (found.isEmpty() || !changed().contains(found.get().id())) {
             return found;
@@ -332,10 +332,10 @@ public final class SagaStore {
                 .addValue("state", StateJson.write(saga))
                 .addValue("status", state.status().name())
                 .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
-                .addValue("reason", Columns.text(state.failure().reason()))
+                .addValue("reason", SagaColumns.text(state.failure().reason()))
                 // As text: for a null of no known type, Spring would ask the database which type it wants.
                 .addValue("wakeAt", state.wakeUp().map(Instant::toString).orElse(null), Types.VARCHAR)
-                .addValue("now", Columns.time(saga.updatedAt()));
+                .addValue("now", SagaColumns.time(saga.updatedAt()));
     }
 
     private void update(List<SqlParameterSource> rows) {
@@ -360,7 +360,7 @@ public final class SagaStore {
                 .param("steps", column(lines, line -> line.entry().step()))
                 .param(
                         "details",
-                        column(lines, line -> Columns.text(line.entry().detail())))
+                        column(lines, line -> SagaColumns.text(line.entry().detail())))
                 .update();
     }
 

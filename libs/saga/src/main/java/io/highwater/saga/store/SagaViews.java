@@ -81,17 +81,17 @@ public final class SagaViews {
     public record Cohort(long count, StoredSaga oldest) {}
 
     public Optional<StoredSaga> get(UUID sagaId) {
-        return select(Columns.SELECT_SAGA + "WHERE saga_id = :id")
+        return select(SagaColumns.SELECT_SAGA + "WHERE saga_id = :id")
                 .param("id", sagaId)
-                .query(Columns::saga)
+                .query(SagaColumns::saga)
                 .optional();
     }
 
     public Optional<StoredSaga> get(String type, String businessKey) {
-        return select(Columns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
+        return select(SagaColumns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
                 .param("type", type)
                 .param("key", businessKey)
-                .query(Columns::saga)
+                .query(SagaColumns::saga)
                 .optional();
     }
 
@@ -100,7 +100,7 @@ public final class SagaViews {
         return select("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
                 .param("id", sagaId)
                 .query((row, number) -> new TimelineEntry(
-                        Columns.instant(row, "at"),
+                        SagaColumns.instant(row, "at"),
                         TimelineEntry.What.valueOf(row.getString("what")),
                         row.getString("actor"),
                         row.getString("step"),
@@ -131,7 +131,7 @@ public final class SagaViews {
             }
         });
         filter.startedBefore().ifPresent(time -> {
-            conditions.add("started_at < :before", "before", Columns.time(time));
+            conditions.add("started_at < :before", "before", SagaColumns.time(time));
             // An id is made just before its saga starts. So the search can begin there, not at the youngest saga.
             conditions.add("saga_id < :nextId", "nextId", UuidV7.firstAt(time.plusMillis(1)));
         });
@@ -154,7 +154,7 @@ public final class SagaViews {
                 .query(row -> {
                     load.put(
                             SagaStatus.valueOf(row.getString("status")),
-                            new Load(row.getLong("count"), Columns.instant(row, "min")));
+                            new Load(row.getLong("count"), SagaColumns.instant(row, "min")));
                 });
         return load;
     }
@@ -167,7 +167,7 @@ public final class SagaViews {
                 GROUP BY type, version, outline, jsonb_path_query_array(state, '$.steps[*].name')
             ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
             """.formatted(NOT_ENDED))
-                .query((row, number) -> new Cohort(row.getLong("count"), Columns.saga(row, number)))
+                .query((row, number) -> new Cohort(row.getLong("count"), SagaColumns.saga(row, number)))
                 .list();
     }
 
@@ -183,7 +183,7 @@ public final class SagaViews {
                 WHERE %s GROUP BY type, version, key ORDER BY count DESC LIMIT 1000
             ) AS cohort USING (saga_id) ORDER BY count, saga_id\
             """.formatted(NOT_ENDED))
-                .query((row, number) -> new Cohort(row.getLong("count"), Columns.saga(row, number)))
+                .query((row, number) -> new Cohort(row.getLong("count"), SagaColumns.saga(row, number)))
                 .list();
     }
 
@@ -201,8 +201,8 @@ public final class SagaViews {
                 SagaStatus.valueOf(row.getString("status")),
                 row.getString("step"),
                 row.getString("reason"),
-                Columns.instant(row, "started_at"),
-                Columns.instant(row, "updated_at"));
+                SagaColumns.instant(row, "started_at"),
+                SagaColumns.instant(row, "updated_at"));
     }
 
     /// The parts of a WHERE clause and their parameters.

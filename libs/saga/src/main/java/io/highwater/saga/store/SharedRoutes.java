@@ -40,7 +40,7 @@ public final class SharedRoutes {
                 .param("version", version.number())
                 .param("topics", routes.stream().map(Route::topic).toArray(String[]::new))
                 .param("messages", routes.stream().map(Route::messageType).toArray(String[]::new))
-                .param("now", Columns.time(now))
+                .param("now", SagaColumns.time(now))
                 .update();
     }
 
@@ -51,6 +51,6 @@ public final class SharedRoutes {
                 SELECT ctid FROM saga_route WHERE seen_at < ? AND (saga_type, version) NOT IN (
                     SELECT DISTINCT type, version FROM saga_instance WHERE status NOT IN ('COMPLETED', 'REJECTED'))
                 FOR UPDATE SKIP LOCKED))\
-            """)).param(Columns.time(before)).update();
+            """)).param(SagaColumns.time(before)).update();
     }
 }

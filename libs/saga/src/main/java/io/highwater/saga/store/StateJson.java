@@ -87,8 +87,8 @@ record StateJson(
                 awaited.size() > 1 ? awaited.subList(1, awaited.size()) : null,
                 hold,
                 new Failure(
-                        Columns.text(state.failure().reason()),
-                        Columns.text(state.failure().detail())),
+                        SagaColumns.text(state.failure().reason()),
+                        SagaColumns.text(state.failure().detail())),
                 state.startedAt(),
                 state.expiresAt(),
                 awaited.size() == 1 && awaited.getFirst().notBegun() != null

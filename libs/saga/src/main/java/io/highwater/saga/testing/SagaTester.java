@@ -42,15 +42,15 @@ public final class SagaTester<D> {
 
     private final SagaDefinition<D> definition;
     private final String businessKey;
-    private final Function<Storage<D>, D> data;
-    private final Participants participants = new Participants();
-    private Storage<D> storage;
+    private final Function<SimulatedStorage<D>, D> data;
+    private final SimulatedParticipants participants = new SimulatedParticipants();
+    private SimulatedStorage<D> storage;
 
-    private SagaTester(SagaDefinition<D> definition, String businessKey, Function<Storage<D>, D> data) {
+    private SagaTester(SagaDefinition<D> definition, String businessKey, Function<SimulatedStorage<D>, D> data) {
         this.definition = definition;
         this.businessKey = businessKey;
         this.data = data;
-        this.storage = new Storage<>(definition, null);
+        this.storage = new SimulatedStorage<>(definition, null);
     }
 
     /// For a saga that starts with this key and data.
@@ -65,7 +65,7 @@ public final class SagaTester<D> {
 
     /// The application's mapper. Without it, data that Jackson's defaults cannot read at all only gets a warning.
     public SagaTester<D> jsonMapper(JsonMapper mapper) {
-        storage = new Storage<>(definition, mapper);
+        storage = new SimulatedStorage<>(definition, mapper);
         return this;
     }
 
@@ -121,17 +121,17 @@ public final class SagaTester<D> {
         return outcomes;
     }
 
-    private Run<D> play(List<Fault> faults) {
+    private SimulatedRun<D> play(List<Fault> faults) {
         try {
             var saga = new Saga<>(SAGA_ID, businessKey, data.apply(storage));
             storage.copyData(saga.data()); // A start checks it, even if no function reads it.
-            return new Run<>(definition, storage, saga, participants, faults).toTheEnd();
+            return new SimulatedRun<>(definition, storage, saga, participants, faults).toTheEnd();
         } catch (RuntimeException e) {
             throw new AssertionError("%s fails under %s: %s".formatted(definition, faults, e.getMessage()), e);
         }
     }
 
-    private List<Fault> faultsOf(Run<D> run) {
+    private List<Fault> faultsOf(SimulatedRun<D> run) {
         return run.tasks().stream()
                 .flatMap(task -> task.faultsIn(definition).stream())
                 .toList();
@@ -143,7 +143,7 @@ public final class SagaTester<D> {
                 && first.step().equals(second.step());
     }
 
-    private static boolean happened(Fault fault, Run<?> run) {
+    private static boolean happened(Fault fault, SimulatedRun<?> run) {
         return run.tasks().contains(Task.of(fault));
     }
 }

@@ -89,7 +89,7 @@ class SagaController {
                     int limit) {
         // Spring reads a blank as the absence of a state.
         if (state.stream().anyMatch(Objects::isNull)) {
-            throw new Refusal(
+            throw new InvalidRequestException(
                     HttpStatus.BAD_REQUEST, "state", "must be some of " + Arrays.toString(SagaStatus.values()), null);
         }
         var filter = new Filter(
@@ -129,7 +129,7 @@ class SagaController {
         var signals = sagas.signalsOf(views.get(sagaId).orElseThrow(() -> unknown(sagaId)));
         var type = signals.get(request.type());
         if (type == null) {
-            throw new Refusal(
+            throw new InvalidRequestException(
                     HttpStatus.CONFLICT,
                     "type",
                     "is none of the signals that the saga takes now: " + signals.keySet(),
@@ -173,18 +173,18 @@ class SagaController {
     }
 
     @ExceptionHandler
-    ProblemDetail refused(Refusal refusal) {
+    ProblemDetail refused(InvalidRequestException refusal) {
         return refusal.problem();
     }
 
     @ExceptionHandler
     ProblemDetail invalidBody(MethodArgumentNotValidException e) {
-        return Refusal.of(e, SagaOperationRequest.FIELDS).problem();
+        return InvalidRequestException.of(e, SagaOperationRequest.FIELDS).problem();
     }
 
     @ExceptionHandler
     ProblemDetail invalidParameter(HandlerMethodValidationException e) {
-        return Refusal.of(e, name -> name.equals("businessKey") ? businessKeyName : name)
+        return InvalidRequestException.of(e, name -> name.equals("businessKey") ? businessKeyName : name)
                 .problem();
     }
 
@@ -195,20 +195,21 @@ class SagaController {
     private SagaResource answer(UUID sagaId, Decision decision) {
         var saga = get(sagaId);
         if (decision instanceof Decision.Refused(String why)) {
-            throw new Refusal(HttpStatus.CONFLICT, "state", "is %s: %s".formatted(saga.state(), why), saga.state());
+            throw new InvalidRequestException(
+                    HttpStatus.CONFLICT, "state", "is %s: %s".formatted(saga.state(), why), saga.state());
         }
         return saga;
     }
 
     private Instant ago(Duration age) {
         if (age.isNegative() || age.compareTo(OLDEST) > 0) {
-            throw new Refusal(
+            throw new InvalidRequestException(
                     HttpStatus.BAD_REQUEST, "olderThan", "must be from 0s to %sd".formatted(OLDEST.toDays()), age);
         }
         return clock.instant().minus(age);
     }
 
-    private static Refusal unknown(UUID sagaId) {
-        return new Refusal(HttpStatus.NOT_FOUND, "sagaId", "names no saga", sagaId);
+    private static InvalidRequestException unknown(UUID sagaId) {
+        return new InvalidRequestException(HttpStatus.NOT_FOUND, "sagaId", "names no saga", sagaId);
     }
 }

@@ -38,7 +38,7 @@ record SagaOperationRequest(
     private static String nameOf(Principal login) {
         String name = login.getName();
         if (name == null || name.isBlank()) {
-            throw new Refusal(HttpStatus.FORBIDDEN, "operator", "is not named by the login", null);
+            throw new InvalidRequestException(HttpStatus.FORBIDDEN, "operator", "is not named by the login", null);
         }
         return name.substring(0, Math.min(name.length(), Text.SHORT));
     }

@@ -41,13 +41,14 @@ record SagaSignalRequest(
     Object read(PayloadReader payloads, Class<?> as) {
         var payload = Objects.toString(message, "{}").getBytes(StandardCharsets.UTF_8);
         if (payload.length > MAX_MESSAGE_BYTES) {
-            throw new Refusal(
+            throw new InvalidRequestException(
                     HttpStatus.BAD_REQUEST, "message", "must have at most %s bytes".formatted(MAX_MESSAGE_BYTES), null);
         }
         try {
             return payloads.read(new Envelope("", type, "", "", Instant.EPOCH, "", "", "", "", payload, "", 0, 0), as);
         } catch (UndecodableMessageException e) {
-            throw new Refusal(HttpStatus.BAD_REQUEST, "message", "does not fit its type: " + e.getMessage(), null);
+            throw new InvalidRequestException(
+                    HttpStatus.BAD_REQUEST, "message", "does not fit its type: " + e.getMessage(), null);
         }
     }
 

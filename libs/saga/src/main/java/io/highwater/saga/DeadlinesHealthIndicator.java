@@ -1,0 +1,32 @@
+package io.highwater.saga;
+
+import java.time.Clock;
+import java.time.Duration;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/// Down when no scan for due sagas ran lately: deadlines pass unnoticed. `WAITING` while deadlines, parked inputs or
+/// local steps are held up, which leaves the application's status as it is.
+final class DeadlinesHealthIndicator implements HealthIndicator {
+    private static final Duration LONGEST_SCAN = Duration.ofMinutes(1);
+
+    private final DueSagas dueSagas;
+    private final Duration longest;
+    private final Clock clock;
+
+    DeadlinesHealthIndicator(DueSagas dueSagas, Duration scanInterval, Clock clock) {
+        this.dueSagas = dueSagas;
+        this.longest = scanInterval.plus(LONGEST_SCAN);
+        this.clock = clock;
+    }
+
+    @Override
+    public Health health() {
+        var since = dueSagas.sinceLastLook();
+        var awaited = dueSagas.waitingFor();
+        var health = awaited.isEmpty() ? Health.up() : Health.status("WAITING").withDetail("waitingFor", awaited);
+        return (since.compareTo(longest) > 0 ? Health.down() : health)
+                .withDetail("lastLook", clock.instant().minus(since))
+                .build();
+    }
+}

@@ -1,0 +1,84 @@
+package io.highwater.saga;
+
+import io.highwater.outbox.outage.Failure;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/// Repeats work while the application runs. It has a thread of its own, because `@EnableScheduling` would wake the
+/// application's `@Scheduled` methods.
+///
+/// Thread-safety: any thread.
+final class PeriodicTask implements SmartLifecycle {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Repeated");
+    private static final Duration TIME_TO_FINISH = Duration.ofSeconds(5);
+
+    private final String name;
+    private final Duration pause;
+    private final Runnable work;
+    private final boolean isNeeded;
+    private @Nullable ScheduledExecutorService thread;
+
+    /// @param name of its thread
+    PeriodicTask(String name, Duration pause, Runnable work) {
+        this(name, pause, work, true);
+    }
+
+    /// @param isNeeded false spares the thread
+    PeriodicTask(String name, Duration pause, Runnable work, boolean isNeeded) {
+        this.name = name;
+        this.pause = pause;
+        this.work = work;
+        this.isNeeded = isNeeded;
+    }
+
+    @Override
+    public boolean isAutoStartup() {
+        return isNeeded;
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The work reports its own failures.
+    public synchronized void start() {
+        thread = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name(name).daemon().factory());
+        thread.scheduleWithFixedDelay(this::runOnce, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /// The next run will do. An outage of the database shows in its health, not in a line every half second.
+    private void runOnce() {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            (Failure.of(e) == Failure.INFRASTRUCTURE ? LOG.atDebug() : LOG.atError())
+                    .setCause(e)
+                    .log("{} failed", name);
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        if (thread == null) {
+            return;
+        }
+        thread.shutdown();
+        try {
+            thread.awaitTermination(TIME_TO_FINISH.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.shutdownNow();
+        thread = null;
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return thread != null;
+    }
+}

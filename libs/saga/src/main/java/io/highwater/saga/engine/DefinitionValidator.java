@@ -1,0 +1,71 @@
+package io.highwater.saga.engine;
+
+import java.util.HashSet;
+import java.util.List;
+
+/// Refuses a definition whose steps do not fit together, with an [IllegalArgumentException].
+record DefinitionValidator<D>(SagaDefinition<D> definition) {
+    private static final int MAX_STEP_CHARS = 64;
+
+    static void requireName(String what, String name, int maxChars) {
+        require(
+                !name.isBlank() && name.length() <= maxChars,
+                "%s must have 1 to %s characters but is \"%s\"".formatted(what, maxChars, name));
+    }
+
+    void run() {
+        require(!definition.stages().isEmpty(), "%s needs at least one step".formatted(definition));
+        requireDistinctNames();
+        requireOrderOfKinds();
+        definition.waits().forEach(this::requireOwnMessages);
+    }
+
+    private void requireDistinctNames() {
+        var names = new HashSet<>(List.of(SagaDefinition.REJECTION));
+        for (var step : definition.steps()) {
+            requireName("a step's name", step.name(), MAX_STEP_CHARS);
+            require(names.add(step.name()), "in %s the step name %s is taken".formatted(definition, step.name()));
+        }
+    }
+
+    private void requireOrderOfKinds() {
+        var earlier = StepKind.COMPENSATABLE;
+        for (var stage : definition.stages()) {
+            if (stage.kind().sendsCommand()) {
+                require(
+                        !earlier.decides() || stage.kind() == StepKind.RETRIABLE,
+                        "in %s, %s cannot follow a %s step".formatted(definition, stage.outline(), earlier));
+                earlier = stage.kind();
+            } else if (earlier.decides()) {
+                stage.names().forEach(this::requireForwardOnly);
+            }
+        }
+    }
+
+    private void requireForwardOnly(String step) {
+        require(
+                definition.refusalsOf(step).isEmpty() && !definition.hasCompensation(step),
+                "in %s, %s comes after the decision, so it can have no refusal and no compensation"
+                        .formatted(definition, step));
+    }
+
+    /// A message from outside names no step, and may be repeated. Waits may share a refusal, which ends them all.
+    private void requireOwnMessages(Wait<D> wait) {
+        var taken = definition.replyTypes();
+        definition.waits().stream()
+                .filter(other -> !other.equals(wait))
+                .forEach(other -> other.message().ifPresent(taken::add));
+        for (var type : wait.messages().types()) {
+            require(
+                    taken.stream().noneMatch(other -> ReplyTypes.overlap(type, other)),
+                    "in %s, %s ends both %s and another step: give the wait a message of its own"
+                            .formatted(definition, type.getSimpleName(), wait.name()));
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.Decision.Refused;
+import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.TimelineEntry.What;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// What an operator may do with a saga that has not ended.
+///
+/// Lives for one call; not thread-safe.
+final class OperationHandler<D> {
+    private final SagaDefinition<D> definition;
+    private final DecisionBuilder<D> decision;
+    private final StepSequencer<D> sequencer;
+
+    OperationHandler(DecisionBuilder<D> decision) {
+        this.definition = decision.definition();
+        this.decision = decision;
+        this.sequencer = new StepSequencer<>(decision);
+    }
+
+    Decision operated(Operation operation) {
+        var meant = decision.awaited().stream()
+                .filter(awaited ->
+                        operation.step().isEmpty() || operation.step().equals(awaited.step()))
+                .toList();
+        if (meant.isEmpty()) {
+            return new Refused("the saga waits for %s, not for %s".formatted(awaitedSteps(), operation.step()));
+        }
+        return switch (operation.action()) {
+            case RETRY -> retry(meant, operation);
+            case COMPENSATE -> cancel(meant.getFirst(), operation);
+            case SKIP_STEP -> skip(meant, operation);
+            case SUSPEND -> suspend(operation);
+            case RESUME -> resume(operation);
+        };
+    }
+
+    Decision signalled(Object message, String operator, String reason) {
+        var signal = new SagaEvent.Replied(message, SagaEvent.Replied.UNSTATED);
+        decision.note(What.OPERATOR_SIGNALLED, decision.first().step(), operator, signal.name() + ": " + reason);
+        try {
+            new WaitStepHandler<>(decision).signalled(signal);
+        } catch (RuntimeException e) {
+            return new Refused("it cannot take this %s: %s".formatted(signal.name(), e));
+        }
+        var moved = decision.moved();
+        return moved.timeline().getLast().what() == What.ANSWER_IGNORED
+                ? new Refused("it does not wait for another " + signal.name())
+                : moved;
+    }
+
+    private Decision retry(List<Awaiting> meant, Operation operation) {
+        if (decision.isSuspended()) {
+            return new Refused("the saga is suspended: resume it");
+        }
+        if (meant.stream().allMatch(this::isWaiting)) {
+            var wait = meant.getFirst();
+            return new Refused("%s waits until %s: there is nothing to repeat".formatted(wait.step(), wait.dueAt()));
+        }
+        meant.forEach(awaited -> decision.note(What.OPERATOR_RETRIED, awaited.step(), operation));
+        // Without a suspension, a step is held only if it has failed to begin and an earlier release has stored it.
+        proceed(meant, awaited -> awaited.isHeld() || decision.failedToBegin(awaited));
+        return decision.moved();
+    }
+
+    private Decision cancel(Awaiting awaited, Operation operation) {
+        if (awaited.leg() != Leg.ACTION) {
+            return new Refused("the saga is compensating already");
+        }
+        if (!decision.canCompensate()) {
+            return new Refused("%s %s: from there on the saga only goes forward"
+                    .formatted(
+                            awaited.step(),
+                            definition.sendsCommand(awaited.step()) && !decision.failedToBegin(awaited)
+                                    ? "was sent"
+                                    : "follows the decision"));
+        }
+        decision.setSuspended(false);
+        decision.note(What.OPERATOR_COMPENSATED, awaited.step(), operation);
+        sequencer.abort(awaited.step(), new Failure(Failure.CANCELLED, operation.reason()));
+        return decision.moved();
+    }
+
+    private Decision skip(List<Awaiting> meant, Operation operation) {
+        if (meant.size() > 1) {
+            return new Refused("the saga waits for %s: name the step to skip".formatted(awaitedSteps()));
+        }
+        var awaited = meant.getFirst();
+        var whyNot = whyNotSkipped(awaited);
+        if (!whyNot.isEmpty()) {
+            return new Refused(awaited.step() + " " + whyNot + (isWaiting(awaited) ? "" : ": retry it"));
+        }
+        decision.note(What.OPERATOR_SKIPPED, awaited.step(), operation);
+        decision.restartDeadline(decision.now());
+        var mayStillHappen = awaited.leg() == Leg.ACTION && !awaited.isHeld() && !decision.failedToBegin(awaited);
+        sequencer.advancePast(awaited, mayStillHappen ? StepStatus.SKIPPED : StepStatus.SETTLED);
+        return decision.moved();
+    }
+
+    private Decision suspend(Operation operation) {
+        if (decision.isSuspended()) {
+            return new Refused("the saga is suspended already");
+        }
+        decision.setSuspended(true);
+        decision.awaited().stream()
+                .filter(awaited -> !isWaiting(awaited))
+                .forEach(awaited -> decision.await(awaited.withoutTimer()));
+        decision.note(What.SUSPENDED, "", operation);
+        return decision.moved();
+    }
+
+    private Decision resume(Operation operation) {
+        if (!decision.isSuspended()) {
+            return new Refused("the saga is not suspended");
+        }
+        decision.setSuspended(false);
+        decision.note(What.RESUMED, "", operation);
+        proceed(decision.awaited(), decision::failedToBegin);
+        return decision.moved();
+    }
+
+    /// A person wants it to go on: it gets all its patience and its whole deadline again.
+    private void proceed(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
+        var notBegun = meant.stream().filter(failedToBegin).toList();
+        meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
+            decision.restartDeadline(decision.now());
+            if (!notBegun.contains(awaited)) {
+                beginAgain(awaited);
+            }
+        });
+        sequencer.reachAgain(notBegun, attempt -> 1);
+    }
+
+    /// A wait that goes on without a message has had its time: what follows it has called the operator.
+    private void beginAgain(Awaiting awaited) {
+        if (definition.waitOf(awaited.step()).filter(Wait::continuesOnTimeout).isPresent()) {
+            decision.await(new Awaiting(awaited.leg(), awaited.step(), 1, decision.now()));
+        } else {
+            new StepDispatcher<>(decision).begin(awaited.leg(), awaited.step());
+        }
+    }
+
+    /// A wait keeps its end, unless that has passed and called the operator.
+    private boolean isWaiting(Awaiting awaited) {
+        return definition.waitOf(awaited.step()).isPresent()
+                && awaited.dueAt() != null
+                && !decision.failedToBegin(awaited);
+    }
+
+    private String whyNotSkipped(Awaiting awaited) {
+        var step = awaited.step();
+        return definition
+                .waitOf(step)
+                .map(Wait::isSkippable)
+                .or(() -> definition.localOf(step).map(Local::isSkippable))
+                .map(skippable -> skippable ? "" : Exchange.NOT_SKIPPABLE)
+                .orElseGet(() -> definition.exchange(awaited.leg(), step).whyNotSkipped());
+    }
+
+    private String awaitedSteps() {
+        return decision.awaited().stream().map(Awaiting::step).collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,144 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.Decision.Command;
+import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.TimelineEntry.What;
+import java.time.Instant;
+import java.util.Objects;
+
+/// Sets a step going: sends its command, makes its code due, or begins its wait.
+///
+/// Lives for one call; not thread-safe.
+final class StepDispatcher<D> {
+    private final SagaDefinition<D> definition;
+    private final DecisionBuilder<D> decision;
+
+    StepDispatcher(DecisionBuilder<D> decision) {
+        this.definition = decision.definition();
+        this.decision = decision;
+    }
+
+    /// Begins the action of a step, or omits it. If a function throws, the step is awaited until its next attempt.
+    void reach(Step<D> step, int attempt) {
+        beginAction(step.name(), attempt, () -> {
+            if (!(step instanceof Step.Conditional<D>) || step.appliesTo(decision.data())) {
+                dispatch(Leg.ACTION, step.name());
+            } else {
+                decision.stopAwaiting(step.name());
+                decision.mark(step.name(), StepStatus.OMITTED);
+                decision.note(What.STEP_OMITTED, step.name(), "its condition is not met");
+            }
+        });
+    }
+
+    /// With all its patience, and without asking its condition.
+    void begin(Leg leg, String step) {
+        if (isPending(leg, step)) {
+            beginAction(step, 1, () -> dispatch(leg, step));
+        } else {
+            dispatch(leg, step);
+        }
+    }
+
+    /// The next attempt: of a command at once, of code after a pause.
+    void repeat(Awaiting last) {
+        var leg = last.leg();
+        var step = last.step();
+        if (definition.sendsCommand(step)) {
+            send(leg, step, last.attempt() + 1);
+        } else {
+            decision.await(new Awaiting(leg, step, last.attempt() + 1, attemptDeadline(leg, step, last.attempt())));
+        }
+    }
+
+    private void beginAction(String step, int attempt, Runnable beginning) {
+        var untimed = new Awaiting(Leg.ACTION, step, attempt, null);
+        if (!decision.succeeds(step, () -> "could not begin, " + decision.attemptOf(untimed), beginning)) {
+            decision.await(decision.isSuspended() ? untimed : afterFailure(untimed));
+        }
+    }
+
+    /// No reply can come for a last attempt that has failed here, so it is over at once.
+    private Awaiting afterFailure(Awaiting failed) {
+        var due = decision.isLastAttempt(failed)
+                ? decision.now()
+                : attemptDeadline(failed.leg(), failed.step(), failed.attempt());
+        return new Awaiting(failed.leg(), failed.step(), failed.attempt(), due);
+    }
+
+    private boolean isPending(Leg leg, String step) {
+        return leg == Leg.ACTION && decision.status(step) == StepStatus.PENDING;
+    }
+
+    /// A suspended saga holds commands and code back.
+    private void dispatch(Leg leg, String step) {
+        var wait = definition.waitOf(step);
+        if (wait.isPresent()) {
+            beginWait(wait.get());
+        } else if (decision.isSuspended()) {
+            decision.await(new Awaiting(leg, step, 0, null));
+            decision.note(What.COMMAND_HELD, step, leg.name());
+        } else if (definition.sendsCommand(step)) {
+            send(leg, step, 1);
+            markBegun(leg, step);
+        } else {
+            markBegun(leg, step);
+            decision.await(new Awaiting(leg, step, 1, decision.now()));
+        }
+    }
+
+    private void beginWait(Wait<D> wait) {
+        var end = wait.end(decision.data(), decision.now());
+        decision.mark(wait.name(), StepStatus.WAITING);
+        decision.await(new Awaiting(Leg.ACTION, wait.name(), 1, end));
+        decision.restartDeadline(end);
+        var forWhat = wait.message()
+                .map(type -> "for %s ".formatted(type.getSimpleName()))
+                .orElse("");
+        decision.note(What.WAIT_BEGAN, wait.name(), forWhat + "until " + end);
+    }
+
+    /// A command that cannot be built counts as one without a reply, unless its step has yet to begin.
+    private void send(Leg leg, String step, int attempt) {
+        var awaited = new Awaiting(leg, step, attempt, attemptDeadline(leg, step, attempt));
+        if (isPending(leg, step)) {
+            send(awaited);
+        } else if (!decision.succeeds(
+                step,
+                () -> "could not build the %s, %s".formatted(leg, decision.attemptOf(awaited)),
+                () -> send(awaited))) {
+            decision.await(awaited);
+        }
+    }
+
+    private void send(Awaiting awaited) {
+        decision.send(command(awaited.leg(), awaited.step()));
+        decision.await(awaited);
+        decision.note(
+                awaited.attempt() == 1 ? What.COMMAND_SENT : What.COMMAND_SENT_AGAIN,
+                awaited.step(),
+                awaited.leg().name());
+    }
+
+    private Instant attemptDeadline(Leg leg, String step, int attempt) {
+        return decision.withinDeadline(
+                decision.now().plus(definition.retryPolicy(leg, step).wait(attempt)));
+    }
+
+    private Command command(Leg leg, String step) {
+        var saga = decision.saga();
+        var exchange = definition.exchange(leg, step);
+        var lacksReply = leg == Leg.COMPENSATION && saga.reply(Leg.ACTION, step).isEmpty();
+        var build = lacksReply && exchange.withoutReply() != null ? exchange.withoutReply() : exchange.command();
+        var message = Objects.requireNonNull(build.apply(decision.ask()), "a command must not be null");
+        return new Command(CommandIds.of(saga.id(), leg, step), exchange.topic(), saga.id(), leg, step, message);
+    }
+
+    private void markBegun(Leg leg, String step) {
+        switch (leg) {
+            case ACTION -> decision.markBegun(step);
+            case COMPENSATION -> decision.mark(step, StepStatus.COMPENSATING);
+            case REJECTION -> {}
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.TimelineEntry.What;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/// The way through a definition: forward from stage to stage, and back through the compensations.
+///
+/// Replies change the data when their stage ends, in the order of its steps. So a command that is sent again is built
+/// from the same data, and the order in which replies arrive does not matter.
+///
+/// Lives for one call; not thread-safe.
+final class StepSequencer<D> {
+    private final SagaDefinition<D> definition;
+    private final DecisionBuilder<D> decision;
+    private final StepDispatcher<D> dispatcher;
+
+    StepSequencer(DecisionBuilder<D> decision) {
+        this.definition = decision.definition();
+        this.decision = decision;
+        this.dispatcher = new StepDispatcher<>(decision);
+    }
+
+    void enter(Stage<D> stage) {
+        stage.steps().forEach(step -> dispatcher.reach(step, 1));
+        afterReaching(stage);
+    }
+
+    /// Another attempt for steps of the current stage that have [failed to begin][DecisionBuilder#failedToBegin].
+    ///
+    /// @param next the number of that attempt, from that of the last one
+    void reachAgain(List<Awaiting> failed, IntUnaryOperator next) {
+        if (!failed.isEmpty()) {
+            failed.forEach(
+                    it -> dispatcher.reach(definition.step(it.step()).orElseThrow(), next.applyAsInt(it.attempt())));
+            afterReaching(definition.stageOf(failed.getFirst().step()));
+        }
+    }
+
+    private void afterReaching(Stage<D> stage) {
+        if (decision.awaited().isEmpty()) {
+            applyReplies(Leg.ACTION, stage.names().getLast());
+            forward(stage.names().getLast());
+        } else if (stage.kind() == StepKind.WAIT) {
+            var begun = stage.names().stream()
+                    .filter(wait -> decision.status(wait) == StepStatus.WAITING)
+                    .toList();
+            begun.forEach(this::dropUnusableMessage);
+            begun.forEach(this::takeEarlyMessage);
+        }
+    }
+
+    /// An early message must not fail the event that has led to its wait. Its sender can send a better one.
+    private void dropUnusableMessage(String wait) {
+        var replies = definition.replies(Leg.ACTION, wait);
+        decision.saga().reply(Leg.ACTION, wait).ifPresent(message -> {
+            try {
+                decision.dataAfter(replies, message);
+            } catch (RuntimeException e) {
+                decision.change(decision.saga().withoutReply(Leg.ACTION, wait));
+                decision.note(
+                        What.CODE_FAILED,
+                        wait,
+                        "the early %s is dropped: %s"
+                                .formatted(message.getClass().getSimpleName(), e));
+            }
+        });
+    }
+
+    private void takeEarlyMessage(String wait) {
+        decision.saga()
+                .reply(Leg.ACTION, wait)
+                .ifPresent(message -> decision.awaited(wait).ifPresent(awaited -> answered(awaited, message)));
+    }
+
+    /// @param message the success or a refusal of a command or a wait
+    void answered(Awaiting awaited, Object message) {
+        var replies = definition.replies(awaited.leg(), awaited.step());
+        if (replies.changesData(message)) {
+            if (decision.awaited().size() > 1) {
+                // If the update throws, this message is to fail, not the one that ends the stage.
+                decision.dataAfter(replies, message);
+            }
+            decision.change(decision.saga().withReply(awaited.leg(), awaited.step(), message));
+        }
+        if (replies.isRefusal(message)) {
+            refused(awaited.step(), message);
+        } else {
+            noteSuccess(awaited, message.getClass().getSimpleName());
+            succeeded(awaited);
+        }
+    }
+
+    private void noteSuccess(Awaiting awaited, String message) {
+        var step = awaited.step();
+        switch (awaited.leg()) {
+            case ACTION ->
+                decision.note(definition.sendsCommand(step) ? What.STEP_SUCCEEDED : What.WAIT_ENDED, step, message);
+            case COMPENSATION -> decision.note(What.STEP_COMPENSATED, step, message);
+            case REJECTION -> {}
+        }
+    }
+
+    void succeeded(Awaiting awaited) {
+        advancePast(awaited, awaited.leg() == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
+    }
+
+    /// A refusal counts even if the function for its reason throws.
+    void refused(String step, Object refusal) {
+        var reply = refusal.getClass().getSimpleName();
+        var reason = decision.attempt(
+                        step,
+                        () -> "no reason for " + reply,
+                        () -> definition.replies(Leg.ACTION, step).reasonOf(refusal))
+                .orElse(new Failure(Failure.REFUSED, reply));
+        decision.stopAwaiting(step);
+        decision.mark(step, StepStatus.REFUSED);
+        decision.note(What.STEP_REFUSED, step, reply);
+        abort(step, reason);
+    }
+
+    /// Ends a step, and its stage unless other steps of it are still awaited.
+    void advancePast(Awaiting done, StepStatus status) {
+        decision.stopAwaiting(done.step());
+        if (done.leg() != Leg.REJECTION) {
+            decision.mark(done.step(), status);
+        }
+        if (definition.waitOf(done.step()).isPresent()) {
+            decision.restartDeadline(decision.now());
+        }
+        if (decision.awaited().isEmpty()) {
+            applyReplies(done.leg(), done.step());
+            switch (done.leg()) {
+                case ACTION -> forward(done.step());
+                case COMPENSATION -> compensateNextStage();
+                case REJECTION -> end(What.REJECTED);
+            }
+        }
+    }
+
+    /// Compensates from within the stage of this step. Does not wait for the actions in flight: a compensation blocks
+    /// an action that it overtakes.
+    void abort(String step, Failure reason) {
+        decision.awaited().forEach(decision::markUnanswered);
+        applyReplies(Leg.ACTION, step);
+        startCompensation(reason);
+    }
+
+    void expireIn(String step) {
+        abort(step, noteExpiry(step));
+    }
+
+    /// Compensates, or else calls an operator.
+    void failedAtEachAttempt(Awaiting awaited) {
+        if (decision.canCompensate()) {
+            abort(awaited.step(), new Failure(Failure.FAILED, awaited.step() + " failed at each attempt"));
+        } else {
+            callOperator(awaited, "the %s failed at each attempt".formatted(awaited.leg()));
+        }
+    }
+
+    void callOperator(Awaiting awaited, String why) {
+        decision.await(awaited.withoutTimer());
+        decision.note(What.OPERATOR_NEEDED, awaited.step(), why);
+    }
+
+    private void forward(String done) {
+        int next = definition.stages().indexOf(definition.stageOf(done)) + 1;
+        if (next == definition.stages().size()) {
+            end(What.COMPLETED);
+        } else if (decision.isExpiredAt(decision.now()) && !decision.isSuspended()) {
+            startCompensation(noteExpiry(done));
+        } else {
+            enter(definition.stages().get(next));
+        }
+    }
+
+    private void applyReplies(Leg leg, String stepOfStage) {
+        for (var step : definition.namesInStageOf(stepOfStage)) {
+            decision.saga()
+                    .reply(leg, step)
+                    .filter(reply -> leg != Leg.ACTION || hasBegun(step))
+                    .ifPresent(reply -> apply(definition.replies(leg, step), step, reply));
+        }
+    }
+
+    /// The early message of a wait that has not begun must not change the data.
+    private boolean hasBegun(String step) {
+        return decision.status(step) != StepStatus.OMITTED && decision.status(step) != StepStatus.PENDING;
+    }
+
+    private void apply(ReplyTypes<D> replies, String step, Object reply) {
+        if (replies.changesData(reply)) {
+            decision.change(decision.saga().withData(decision.dataAfter(replies, reply)));
+            decision.note(What.DATA_CHANGED, step, reply.getClass().getSimpleName());
+        }
+    }
+
+    private Failure noteExpiry(String step) {
+        decision.note(What.EXPIRED, step, "the saga's time is over");
+        return new Failure(Failure.TIMED_OUT, "not decided in time, got to " + step);
+    }
+
+    private void startCompensation(Failure reason) {
+        decision.fail(reason);
+        decision.note(What.TURNED_BACK, "", "%s: %s".formatted(reason.reason(), reason.detail()));
+        compensateNextStage();
+    }
+
+    /// Compensates the latest stage that may have left traces. When none is left, the saga is rejected.
+    private void compensateNextStage() {
+        for (var stage : definition.stages().reversed()) {
+            stage.names().stream()
+                    .filter(step -> decision.status(step).leavesTraces() && definition.hasCompensation(step))
+                    .forEach(step -> dispatcher.begin(Leg.COMPENSATION, step));
+            if (!decision.awaited().isEmpty()) {
+                return;
+            }
+        }
+        if (definition.rejection().isPresent()) {
+            dispatcher.begin(Leg.REJECTION, SagaDefinition.REJECTION);
+        } else {
+            end(What.REJECTED);
+        }
+    }
+
+    private void end(What how) {
+        decision.setSuspended(false);
+        decision.note(how, "", decision.failure().reason());
+    }
+}

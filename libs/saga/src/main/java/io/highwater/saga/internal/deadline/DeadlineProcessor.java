@@ -1,0 +1,77 @@
+package io.highwater.saga.internal.deadline;
+
+import io.highwater.saga.internal.execution.LocalStepKey;
+import io.highwater.saga.internal.execution.RollbackRecorder;
+import io.highwater.saga.internal.execution.SagaExecutor;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import io.highwater.saga.store.Version;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Wakes one due saga at a time. Instances share the work: a saga that another one has locked, or whose version only
+/// another one has, is passed over. One whose turn fails is put off, so the others do not wait for it.
+///
+/// Thread-safety: any thread.
+public record DeadlineProcessor(
+        SagaStore store,
+        SagaInputQueue inputQueue,
+        SagaExecutor executor,
+        RollbackRecorder failures,
+        SagaTracing trace,
+        TransactionOperations transactions,
+        Clock clock) {
+    private static final long MAX_SECONDS_HIDDEN = 60;
+
+    /// Returns false when no saga of these versions was due by then. Throws when the database is down.
+    ///
+    /// @param localSteps gets a saga whose code is due, without a transaction
+    public boolean wakeNext(Set<Version> versions, Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
+        var due = new AtomicReference<Optional<UUID>>(Optional.empty());
+        try {
+            Optional<StoredSaga> withDueCode = transactions.execute(transaction -> {
+                due.set(store.lockNextDue(dueBy, versions));
+                var saga = due.get().map(Address::of).flatMap(inputQueue::open);
+                if (saga.filter(executor::hasDueCode).isPresent()) {
+                    saga.ifPresent(this::hideWhileQueued);
+                    return saga;
+                }
+                saga.ifPresent(it -> passDeadlines(it, dueBy));
+                return Optional.empty();
+            });
+            withDueCode.ifPresent(saga -> localSteps.accept(saga.id(), LocalStepKey.of(saga)));
+        } catch (RuntimeException | Error e) {
+            if (due.get().isEmpty()) {
+                throw e;
+            }
+            failures.wakeUpFailed(due.get().orElseThrow(), e);
+        }
+        return due.get().isPresent();
+    }
+
+    /// For as long as its code has been due, so that a long queue does not fill the scans; but not past its deadline.
+    private void hideWhileQueued(StoredSaga saga) {
+        var now = clock.instant();
+        var waited = Duration.between(saga.state().wakeUp().orElse(now), now);
+        var next = now.plusSeconds(Math.clamp(waited.toSeconds(), 1, MAX_SECONDS_HIDDEN));
+        var deadline = saga.state().expiresAt();
+        store.wakeAt(saga.id(), deadline.isAfter(now) && deadline.isBefore(next) ? deadline : next);
+    }
+
+    private void passDeadlines(StoredSaga saga, Instant upTo) {
+        trace.continueTrace(
+                saga,
+                "saga deadline",
+                () -> executor.store(saga, executor.running(saga).passDeadlines(upTo)));
+    }
+}

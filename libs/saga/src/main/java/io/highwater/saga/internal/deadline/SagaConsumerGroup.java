@@ -1,0 +1,26 @@
+package io.highwater.saga.internal.deadline;
+
+import io.highwater.outbox.consume.GroupProgress;
+import io.highwater.outbox.consume.Subscriptions;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/// The sagas' group in the cluster. Sagas that read no topic have nothing to wait for.
+public record SagaConsumerGroup(String name, Set<String> topics, Subscriptions subscriptions, GroupProgress progress)
+        implements DeadlineWatermark.Group {
+    @Override
+    public Optional<Instant> listeningSince() {
+        return topics.isEmpty() ? Optional.of(Instant.MIN) : subscriptions.listeningSince(name);
+    }
+
+    @Override
+    public LongSupplier markEnds() {
+        if (topics.isEmpty()) {
+            return () -> 0;
+        }
+        var ends = progress.ends(topics);
+        return () -> progress.lag(name, ends);
+    }
+}

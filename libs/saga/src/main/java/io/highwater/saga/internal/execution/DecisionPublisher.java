@@ -1,0 +1,76 @@
+package io.highwater.saga.internal.execution;
+
+import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.CurrentMessage;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.OutboxMessage;
+import io.highwater.saga.SagaEnded;
+import io.highwater.saga.engine.Decision.Command;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import org.springframework.context.ApplicationEventPublisher;
+
+/// Where a decision leaves the engine: timeline to the database, commands to the outbox, the end to the application,
+/// and all of it to the log and the counters.
+public final class DecisionPublisher {
+    private final SagaStore store;
+    private final Outbox outbox;
+    private final ApplicationEventPublisher application;
+    private final CommitCheck commitCheck;
+    private final Counter counter;
+    private final TimelineLogger logger;
+
+    public DecisionPublisher(
+            SagaStore store,
+            Outbox outbox,
+            ApplicationEventPublisher application,
+            CommitCheck commitCheck,
+            Counter counter,
+            TimelineLogger logger) {
+        this.store = store;
+        this.outbox = outbox;
+        this.application = application;
+        this.commitCheck = commitCheck;
+        this.counter = counter;
+        this.logger = logger;
+    }
+
+    /// Counts what has happened to sagas.
+    public interface Counter {
+        Counter NONE = (type, what) -> {};
+
+        void count(String type, TimelineEntry.What what);
+    }
+
+    void publish(StoredSaga saga, Moved moved) {
+        moved.thrown().forEach(cause -> logger.thrown(saga, cause));
+        store.note(saga.id(), moved.timeline());
+        moved.commands().forEach(command -> send(saga, command));
+        AfterCommit.run(() -> moved.timeline().forEach(entry -> report(saga, entry)));
+        var state = moved.state();
+        if (moved.timeline().stream().anyMatch(it -> it.what() == What.COMPLETED || it.what() == What.REJECTED)) {
+            store.flush(); // The listeners may read the tables by SQL of their own.
+            application.publishEvent(
+                    new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
+            if (CurrentMessage.get().isEmpty()) { // A listener checks its whole batch.
+                commitCheck.register();
+            }
+        }
+    }
+
+    private void send(StoredSaga saga, Command command) {
+        outbox.append(OutboxMessage.of(command.topic(), command.sagaId().toString(), command.message())
+                .withId(command.id())
+                .withSubject(saga.businessKey())
+                .withCorrelationId(saga.businessKey()));
+    }
+
+    private void report(StoredSaga saga, TimelineEntry entry) {
+        counter.count(saga.type(), entry.what());
+        logger.log(saga, entry);
+    }
+}

@@ -1,0 +1,215 @@
+package io.highwater.saga.internal.execution;
+
+import io.highwater.outbox.AfterCommit;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.outage.Failure;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.SagaEvent;
+import io.highwater.saga.engine.SagaEvent.Replied;
+import io.highwater.saga.internal.registry.MessageTypeRegistry;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.internal.registry.StrandedSagaException;
+import io.highwater.saga.store.ParkedInput;
+import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.store.ParkedInput.Kind;
+import io.highwater.saga.store.ParkedInputs;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives a saga its inputs in their order. One that cannot be given now is parked in the database, and the next turn
+/// of the saga delivers it first. The caller has a transaction.
+///
+/// Thread-safety: any thread.
+public final class SagaInputQueue {
+    /// Offsets are committed every second, and instances scan in turns. So much is not worth telling.
+    public static final Duration USUAL_DELAY = Duration.ofSeconds(5);
+
+    /// The number of an input that was never parked: it comes after all that were.
+    public static final long LATEST = Long.MAX_VALUE;
+
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Mailbox");
+
+    private final SagaStore store;
+    private final ParkedInputs parked;
+    private final SagaExecutor executor;
+    private final RollbackRecorder failures;
+    private final boolean hasLocalSteps;
+    private final MessageTypeRegistry messageTypes;
+    private final PayloadReader payloads;
+    private final Clock clock;
+
+    public SagaInputQueue(
+            SagaStore store,
+            ParkedInputs parked,
+            SagaExecutor executor,
+            RollbackRecorder failures,
+            SagaDefinitionRegistry definitions,
+            PayloadReader payloads,
+            Clock clock) {
+        this.store = store;
+        this.parked = parked;
+        this.executor = executor;
+        this.failures = failures;
+        this.hasLocalSteps = definitions.hasLocalSteps();
+        this.messageTypes = definitions.messageTypes();
+        this.payloads = payloads;
+        this.clock = clock;
+    }
+
+    public static Replied replied(Object message, Envelope envelope) {
+        return new Replied(message, commandId(envelope.causationId()));
+    }
+
+    /// [Replied#UNSTATED] for an id that no command can have.
+    public static UUID commandId(String id) {
+        try {
+            return id.isEmpty() ? Replied.UNSTATED : UUID.fromString(id);
+        } catch (IllegalArgumentException e) {
+            return Replied.UNSTATED;
+        }
+    }
+
+    /// The saga, not locked, if it is at a local step and another transaction has it. Park its input then: a listener
+    /// that waits for that lock holds up the replies and deadlines of all sagas.
+    public Optional<StoredSaga> inLocalCode(Address address) {
+        return hasLocalSteps && store.canPark()
+                ? store.lockedByOther(address)
+                        .filter(saga -> executor.localStepOf(saga).isPresent())
+                : Optional.empty();
+    }
+
+    /// The same after waiting for short code, for a call that returns the result of its input.
+    public Optional<StoredSaga> inHangingCode(Address address) {
+        return inLocalCode(address).flatMap(saga -> {
+            store.awaitLock(saga.id(), USUAL_DELAY);
+            return inLocalCode(address);
+        });
+    }
+
+    /// Locks a saga, and delivers what is parked for it.
+    public Optional<StoredSaga> open(Address address) {
+        return open(address, LATEST);
+    }
+
+    /// The same with the inputs up to this number.
+    public Optional<StoredSaga> open(Address address, long upTo) {
+        var saga = address.sagaId() == null
+                ? store.lock(address.type(), address.businessKey())
+                : store.lock(address.sagaId());
+        return saga.map(it -> it.hasParked() ? catchUp(it, upTo) : it);
+    }
+
+    /// Moves a saga that the caller has opened. If this instance cannot run it, it stays as it is.
+    ///
+    /// @param toPark the same event, for that case
+    public Moved deliver(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
+        Moved moved;
+        try {
+            moved = notingFailure(saga, nameOf(event), () -> executor.decide(saga, event));
+        } catch (StrandedSagaException e) {
+            if (!park(toPark.apply(Address.of(saga.id())))) {
+                throw e;
+            }
+            store.markParked(saga.id());
+            AfterCommit.run(() -> LOG.info(
+                    "parked an input of saga {} for an instance that runs {} version {}",
+                    saga.id(),
+                    saga.type(),
+                    saga.version()));
+            return new Moved(saga.state(), List.of(), List.of());
+        }
+        notingFailure(saga, nameOf(event), () -> executor.store(saga, moved));
+        return moved;
+    }
+
+    /// Runs a part of a turn. What that throws also goes to the timeline, unless it only takes another instance.
+    public <T> T notingFailure(StoredSaga saga, String input, Supplier<T> part) {
+        try {
+            return part.get();
+        } catch (Throwable e) {
+            if (!(e instanceof StrandedSagaException) || e.getCause() != null) {
+                failures.note(saga, "could not take " + input, e);
+            }
+            throw e;
+        }
+    }
+
+    private static String nameOf(SagaEvent event) {
+        return event instanceof Replied reply ? reply.name() : "the cancellation";
+    }
+
+    public Moved cancel(StoredSaga saga, String reason) {
+        return deliver(
+                saga, new SagaEvent.CancelRequested(reason), address -> ParkedInput.cancellation(address, reason));
+    }
+
+    /// Returns false when the database lacks the table.
+    public boolean park(ParkedInput input) {
+        if (!store.canPark()) {
+            return false;
+        }
+        parked.add(input, clock.instant());
+        return true;
+    }
+
+    /// Empty when no definition of this instance reads such a message.
+    public Optional<Object> messageOf(ParkedInput input) {
+        return messageTypes.classOf(input.envelope().type()).map(type -> payloads.read(input.envelope(), type));
+    }
+
+    public void postpone(long number, Throwable cause) {
+        // After a deadlock or a lost connection, the input keeps its place.
+        parked.putOff(number, Failure.of(cause) == Failure.INFRASTRUCTURE ? null : cause.toString(), clock.instant());
+        LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
+    }
+
+    /// Delivers the parked inputs up to this number, and returns the saga as it is then.
+    public StoredSaga catchUp(StoredSaga locked, long upTo) {
+        var saga = locked;
+        for (var entry : parked.lock(saga.id(), upTo)) {
+            var before = saga;
+            Optional<Moved> moved;
+            try {
+                moved = notingFailure(before, "a parked input", () -> decide(before, entry.input()));
+            } catch (StrandedSagaException e) {
+                if (upTo != LATEST) { // The scan took this version for one that runs here.
+                    parked.putOff(upTo, null, clock.instant());
+                }
+                break;
+            } catch (RuntimeException e) { // It must not take the caller's own input with it.
+                postpone(entry.number(), e);
+                continue;
+            }
+            if (parked.take(entry.number()).isPresent() && moved.isPresent()) {
+                saga = notingFailure(before, "a parked input", () -> executor.store(before, moved.get()));
+            }
+        }
+        return saga;
+    }
+
+    /// Empty when it means nothing to this saga.
+    private Optional<Moved> decide(StoredSaga saga, ParkedInput input) {
+        if (saga.state().status().isFinal()) { // It would only be noted, and may never be readable.
+            return Optional.empty();
+        }
+        var running = executor.running(saga);
+        if (input.kind() == Kind.CANCELLATION) {
+            return Optional.of(running.on(new SagaEvent.CancelRequested(input.reason())));
+        }
+        return messageOf(input)
+                .map(message -> replied(message, input.envelope()))
+                .filter(reply -> input.kind() == Kind.REPLY || saga.state().hasCommand(saga.id(), reply.causedBy()))
+                .map(running::on);
+    }
+}

@@ -1,0 +1,49 @@
+package io.highwater.saga.internal.execution;
+
+import io.highwater.outbox.CurrentMessage;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.TraceContext;
+import io.highwater.saga.store.StoredSaga;
+import java.util.Optional;
+import org.slf4j.MDC;
+
+/// Work that no message brought along, a deadline or an operator, goes on in the trace of the saga it is for, and its
+/// log lines name the saga and its business key.
+public final class SagaTracing {
+    /// Width of `saga_instance.traceparent`. A header of the standard has 55 characters.
+    private static final int MAX_TRACEPARENT_CHARS = 64;
+
+    private final TraceContext context;
+    private final Spans spans;
+    private final String businessKeyName;
+
+    public SagaTracing(TraceContext context, Spans spans, String businessKeyName) {
+        this.context = context;
+        this.spans = spans;
+        this.businessKeyName = businessKeyName;
+    }
+
+    /// Runs work in a new span of a trace.
+    public interface Spans {
+        Spans NONE = (traceparent, name, work) -> work.run();
+
+        void run(String traceparent, String name, Runnable work);
+    }
+
+    /// The trace of a saga that starts now: that of the message being handled, or else of this thread. Empty for none.
+    public String current() {
+        return CurrentMessage.get()
+                .map(Envelope::traceparent)
+                .filter(traceparent -> !traceparent.isEmpty())
+                .or(() -> Optional.ofNullable(context.current().traceparent()))
+                .filter(traceparent -> traceparent.length() <= MAX_TRACEPARENT_CHARS)
+                .orElse("");
+    }
+
+    public void continueTrace(StoredSaga saga, String what, Runnable work) {
+        try (var id = MDC.putCloseable("sagaId", saga.id().toString());
+                var key = MDC.putCloseable(businessKeyName, saga.businessKey())) {
+            spans.run(saga.traceparent(), what, work);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.highwater.saga.internal.local;
+
+import io.highwater.outbox.consume.internal.transaction.Backend;
+import io.highwater.saga.internal.execution.LocalStepKey;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.store.StoredSaga;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+
+/// One run of local code, on the thread that has created it.
+///
+/// Thread-safety: any thread. Its lock keeps an abort from hitting what thread and connection do next.
+final class LocalStepAttempt implements TransactionSynchronization {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
+
+    private final Thread thread = Thread.currentThread();
+    private final long startNs = System.nanoTime();
+    private final StoredSaga saga;
+    private final @Nullable Duration timeout;
+    private final Backend backend;
+    private @Nullable Throwable failure;
+    private boolean warned;
+    private boolean completed;
+    private boolean returned;
+    private boolean noted;
+
+    LocalStepAttempt(StoredSaga saga, @Nullable Duration timeout, Backend backend) {
+        this.saga = saga;
+        this.timeout = timeout;
+        this.backend = backend;
+    }
+
+    /// As it was before the attempt.
+    StoredSaga saga() {
+        return saga;
+    }
+
+    /// Warns once if it is slow. Past its limit, ends its transaction and interrupts it.
+    synchronized void check() {
+        if (completed || failure != null) {
+            return;
+        }
+        if (timeout != null && elapsed().compareTo(timeout) >= 0) {
+            failure = atTheCode(
+                    new TimeoutException("took longer than its timeout of %s ms".formatted(timeout.toMillis())));
+            backend.abort();
+            thread.interrupt();
+        } else if (!warned && isSlow()) {
+            warned = true;
+            LOG.atWarn().setCause(atTheCode(new Throwable("is here"))).log("{} may hang", this);
+        }
+    }
+
+    /// After an abort, whatever the code throws is only its consequence.
+    synchronized void threw(Throwable thrown) {
+        failure = Objects.requireNonNullElse(failure, thrown);
+    }
+
+    synchronized void returned() {
+        returned = true;
+    }
+
+    synchronized boolean isSlow() {
+        return !returned && elapsed().compareTo(SagaInputQueue.USUAL_DELAY) >= 0;
+    }
+
+    /// Whether it has ignored the interrupt for as long again as its limit.
+    synchronized boolean isStuck() {
+        return !completed && timeout != null && elapsed().dividedBy(2).compareTo(timeout) >= 0;
+    }
+
+    synchronized Optional<Throwable> unnotedFailure() {
+        return noted ? Optional.empty() : Optional.ofNullable(failure);
+    }
+
+    /// Returns false when another thread was faster.
+    synchronized boolean markNoted() {
+        var isFirst = !noted;
+        noted = true;
+        return isFirst;
+    }
+
+    synchronized boolean isOver() {
+        return returned && unnotedFailure().isEmpty();
+    }
+
+    /// A commit must not be cut off, and then the connection goes back to the pool.
+    @Override
+    public synchronized void beforeCompletion() {
+        completed = true;
+        Thread.interrupted(); // The thread has yet to note a failure.
+    }
+
+    @Override
+    public String toString() {
+        return "%s (saga %s, running for %s s)"
+                .formatted(LocalStepKey.of(saga), saga.id(), elapsed().toSeconds());
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNs);
+    }
+
+    private <T extends Throwable> T atTheCode(T exception) {
+        exception.setStackTrace(thread.getStackTrace());
+        return exception;
+    }
+}

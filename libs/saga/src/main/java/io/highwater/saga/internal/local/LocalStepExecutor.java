@@ -1,0 +1,172 @@
+package io.highwater.saga.internal.local;
+
+import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.consume.internal.transaction.Backend;
+import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.Local;
+import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.internal.execution.LocalStepKey;
+import io.highwater.saga.internal.execution.RollbackRecorder;
+import io.highwater.saga.internal.execution.SagaExecutor;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.StoredSaga;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Runs the code of local steps. Each attempt has a transaction of its own, so a failure does not roll back the reply
+/// that led to the step, and can be noted in the saga.
+///
+/// Thread-safety: any thread.
+public final class LocalStepExecutor {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
+    private static final String SPAN = "saga local step";
+
+    private final SagaStore store;
+    private final SagaInputQueue inputQueue;
+    private final SagaExecutor executor;
+    private final SagaTracing trace;
+    private final TransactionOperations transactions;
+    private final RollbackRecorder failures;
+    private final DataSource database;
+    private final CommitCheck commitCheck;
+    private final Set<LocalStepAttempt> attempts = ConcurrentHashMap.newKeySet();
+
+    public LocalStepExecutor(
+            SagaStore store,
+            SagaInputQueue inputQueue,
+            SagaExecutor executor,
+            SagaTracing trace,
+            TransactionOperations transactions,
+            RollbackRecorder failures,
+            DataSource database) {
+        this.store = store;
+        this.inputQueue = inputQueue;
+        this.executor = executor;
+        this.trace = trace;
+        this.transactions = transactions;
+        this.failures = failures;
+        this.database = database;
+        this.commitCheck = new CommitCheck(JdbcClient.create(database));
+    }
+
+    /// Runs this code if it is due in the saga. Throws when not even a failure can be stored.
+    public void run(UUID sagaId, LocalStepKey code) {
+        var begun = new ArrayList<LocalStepAttempt>();
+        try {
+            transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
+                begun.add(begin(saga));
+                executor.running(saga).dueCode().ifPresent(due -> store(saga, due.get()));
+                transaction.flush(); // JPA is to write within the timeout.
+            }));
+        } catch (RuntimeException | Error e) {
+            if (begun.isEmpty()) {
+                failures.wakeUpFailed(sagaId, e);
+            } else {
+                begun.getFirst().threw(e);
+                noteFailure(begun.getFirst());
+            }
+        } finally {
+            begun.forEach(LocalStepAttempt::returned);
+            attempts.removeIf(LocalStepAttempt::isOver);
+        }
+    }
+
+    /// Those that run, or whose failure is yet to be noted.
+    List<LocalStepAttempt> attempts() {
+        attempts.removeIf(LocalStepAttempt::isOver);
+        return List.copyOf(attempts);
+    }
+
+    /// Any thread may do it, since that of the attempt may never return. Does nothing while the saga is locked.
+    void noteFailure(LocalStepAttempt attempt) {
+        var before = attempt.saga();
+        attempt.unnotedFailure()
+                .ifPresent(thrown -> inTransaction(before.id(), () -> {
+                    if (store.lockedByOther(Address.of(before.id())).isEmpty() && attempt.markNoted()) {
+                        inputQueue
+                                .open(Address.of(before.id()))
+                                .ifPresent(saga -> trace.continueTrace(saga, SPAN, () -> fail(saga, before, thrown)));
+                    }
+                }));
+    }
+
+    /// Fails the due attempt without running it.
+    void refuse(UUID sagaId, LocalStepKey code, Throwable reason) {
+        inTransaction(sagaId, () -> ifDue(sagaId, code, saga -> fail(saga, saga, reason)));
+    }
+
+    /// Does not wait for a lock, whose holder may be the same code at another instance. The scan brings the saga back.
+    private void ifDue(UUID sagaId, LocalStepKey code, Consumer<StoredSaga> work) {
+        if (store.lockedByOther(Address.of(sagaId)).isEmpty() && !hasUnnotedFailure(sagaId)) {
+            inputQueue
+                    .open(Address.of(sagaId))
+                    .filter(saga ->
+                            executor.hasDueCode(saga) && LocalStepKey.of(saga).equals(code))
+                    .ifPresent(saga -> trace.continueTrace(saga, SPAN, () -> work.accept(saga)));
+        }
+    }
+
+    private boolean hasUnnotedFailure(UUID sagaId) {
+        return attempts.stream()
+                .anyMatch(it ->
+                        it.saga().id().equals(sagaId) && it.unnotedFailure().isPresent());
+    }
+
+    private LocalStepAttempt begin(StoredSaga saga) {
+        var timeout = executor.localStepOf(saga).flatMap(Local::timeout).orElse(null);
+        var attempt = new LocalStepAttempt(saga, timeout, Backend.of(DataSourceUtils.getConnection(database)));
+        TransactionSynchronizationManager.registerSynchronization(attempt);
+        attempts.add(attempt);
+        return attempt;
+    }
+
+    private void store(StoredSaga before, Moved moved) {
+        var current = store.lock(before.id()).orElseThrow();
+        if (!current.state().steps().equals(before.state().steps())
+                || current.state().suspended()
+                || !current.replies().equals(before.replies())) {
+            throw new IllegalStateException("a local step must not cancel, signal or operate its own saga");
+        }
+        executor.store(before, moved);
+        commitCheck.register();
+    }
+
+    /// Since the rollback, the saga may have moved on or expired. Then the failure only joins its timeline.
+    private void fail(StoredSaga saga, StoredSaga before, Throwable thrown) {
+        var attempted = before.state().awaiting().getFirst();
+        var failed = saga.state().awaiting().contains(attempted)
+                ? executor.running(saga).failed(thrown)
+                : Optional.<Moved>empty();
+        failed.ifPresentOrElse(
+                moved -> executor.store(saga, moved), () -> failures.note(before, "an attempt failed", thrown));
+        if (failed.isEmpty()
+                || (attempted.attempt() == 1
+                        && failed.get().timeline().getFirst().what() == What.CODE_FAILED)) {
+            LOG.atWarn().setCause(thrown).log("the code of {} threw", attempted.step());
+        }
+    }
+
+    private void inTransaction(UUID sagaId, Runnable turn) {
+        try {
+            transactions.executeWithoutResult(transaction -> turn.run());
+        } catch (RuntimeException | Error e) {
+            failures.wakeUpFailed(sagaId, e);
+        }
+    }
+}

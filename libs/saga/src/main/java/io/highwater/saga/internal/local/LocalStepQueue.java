@@ -1,0 +1,123 @@
+package io.highwater.saga.internal.local;
+
+import io.highwater.saga.internal.execution.LocalStepKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+
+/// The threads of local steps. Steps take turns, and half of the threads are kept for code that has none, so
+/// code that hangs does not stop the rest.
+///
+/// What does not fit in here, or is here at a stop, is due in the database, where `DueSagas`
+/// finds it. Its executor is no bean, which would displace Spring Boot's.
+///
+/// Thread-safety: any thread.
+public final class LocalStepQueue implements SmartLifecycle {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalQueue");
+    private static final int CAPACITY_PER_CODE = 10_000;
+    private static final int SECONDS_TO_FINISH = 5;
+
+    private final BiConsumer<UUID, LocalStepKey> localSteps;
+    private final int threads;
+    private final ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
+    private final SequencedMap<LocalStepKey, SequencedSet<UUID>> waiting = new LinkedHashMap<>();
+
+    /// One entry for each thread that is taken.
+    private final List<LocalStepKey> active = new ArrayList<>();
+
+    private boolean running;
+
+    public LocalStepQueue(BiConsumer<UUID, LocalStepKey> localSteps, int threads) {
+        this.localSteps = localSteps;
+        this.threads = threads;
+        executor.setThreadFactory(Thread.ofPlatform()
+                .name("saga-local-steps-", 1)
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .factory());
+        executor.setCorePoolSize(threads);
+        executor.setWaitForTasksToCompleteOnShutdown(true);
+        executor.setAwaitTerminationSeconds(SECONDS_TO_FINISH);
+    }
+
+    public synchronized void add(UUID sagaId, LocalStepKey code) {
+        var sagas = waiting.computeIfAbsent(code, key -> new LinkedHashSet<>());
+        if (sagas.size() < CAPACITY_PER_CODE) {
+            sagas.add(sagaId);
+        }
+        dispatch();
+    }
+
+    /// Removes the sagas that get no thread while these attempts keep theirs.
+    synchronized Map<LocalStepKey, Set<UUID>> drainBlockedBy(List<LocalStepKey> stuck) {
+        var blocked = new HashMap<LocalStepKey, Set<UUID>>(waiting);
+        blocked.keySet().removeIf(code -> hasThreadFor(code, stuck));
+        blocked.keySet().forEach(waiting::remove);
+        return blocked;
+    }
+
+    private void dispatch() {
+        for (var entry : new LinkedHashMap<>(waiting).entrySet()) {
+            var code = entry.getKey();
+            var sagas = entry.getValue();
+            while (running && !sagas.isEmpty() && hasThreadFor(code, active)) {
+                var sagaId = sagas.removeFirst();
+                waiting.putLast(code, sagas);
+                active.add(code);
+                executor.execute(() -> run(sagaId, code));
+            }
+        }
+    }
+
+    private boolean hasThreadFor(LocalStepKey code, List<LocalStepKey> taken) {
+        return taken.size() < (taken.contains(code) ? threads / 2 : threads);
+    }
+
+    private void run(UUID sagaId, LocalStepKey code) {
+        try {
+            localSteps.accept(sagaId, code);
+        } catch (RuntimeException e) {
+            LOG.atDebug().setCause(e).log("the local step of saga {} is left to the next scan", sagaId);
+        } finally {
+            release(code);
+        }
+    }
+
+    private synchronized void release(LocalStepKey code) {
+        active.remove(code);
+        dispatch();
+    }
+
+    @Override
+    public synchronized void start() {
+        executor.initialize();
+        running = true;
+        dispatch();
+    }
+
+    @Override
+    public void stop() {
+        synchronized (this) {
+            running = false;
+        }
+        executor.shutdown();
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running;
+    }
+}

@@ -1,0 +1,119 @@
+package io.highwater.saga.internal.messaging;
+
+import io.highwater.outbox.LogText;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.execution.SagaTracing;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.store.ParkedInputs;
+import io.highwater.saga.store.SagaStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Delivers the parked inputs that this instance can, one transaction each, and tells what the others wait for.
+///
+/// Thread-safety: any thread.
+public final class ParkedInputProcessor {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Redelivery");
+    private static final int MAX_PER_RUN = 1_000;
+
+    private final SagaStore store;
+    private final ParkedInputs parked;
+    private final SagaDefinitionRegistry definitions;
+    private final SagaInputQueue inputQueue;
+    private final SagaMessageRouter router;
+    private final SagaTracing trace;
+    private final TransactionOperations transactions;
+    private final Duration keepEarly;
+    private volatile List<String> waitingFor = List.of();
+
+    public ParkedInputProcessor(
+            SagaStore store,
+            ParkedInputs parked,
+            SagaDefinitionRegistry definitions,
+            SagaInputQueue inputQueue,
+            SagaMessageRouter router,
+            SagaTracing trace,
+            TransactionOperations transactions,
+            Duration keepEarly) {
+        this.store = store;
+        this.parked = parked;
+        this.definitions = definitions;
+        this.inputQueue = inputQueue;
+        this.router = router;
+        this.trace = trace;
+        this.transactions = transactions;
+        this.keepEarly = keepEarly;
+    }
+
+    /// Throws when the database is down.
+    ///
+    /// @return false when more is to be delivered than one run takes
+    public boolean run(Instant now) {
+        if (!store.canPark()) {
+            waitingFor = List.of("the tables of " + SagaStore.SCHEMA.scripts().get(SagaStore.SCHEMA.required()));
+            return true;
+        }
+        if (parked.isEmpty()) {
+            waitingFor = List.of();
+            return true;
+        }
+        transactions.executeWithoutResult(transaction -> parked.resumeDue(now));
+        var deliverable = parked.deliverable(
+                definitions.versions(), definitions.messageTypes().routes(), now, MAX_PER_RUN);
+        deliverable.forEach(next -> deliver(next, deliverable.size() == MAX_PER_RUN, now));
+        int dropped = transactions.execute(transaction -> parked.deleteUnclaimed(now.minus(keepEarly)));
+        if (dropped > 0) {
+            LOG.info("dropped {} parked inputs that no saga has claimed", dropped);
+        }
+        transactions.executeWithoutResult(
+                transaction -> parked.deferEarly(now.minus(SagaInputQueue.USUAL_DELAY), now, keepEarly));
+        waitingFor = parked.held(now.minus(SagaInputQueue.USUAL_DELAY)).stream()
+                .map(ParkedInputProcessor::describe)
+                .toList();
+        return deliverable.size() < MAX_PER_RUN;
+    }
+
+    /// As of the last run.
+    public List<String> waitingFor() {
+        return waitingFor;
+    }
+
+    /// @param isCrowded then the inputs of a saga whose code hangs must make room
+    private void deliver(ParkedInputs.Deliverable next, boolean isCrowded, Instant now) {
+        try {
+            transactions.executeWithoutResult(transaction -> {
+                if (next.sagaId() == null) {
+                    parked.take(next.number()).ifPresent(this::route);
+                } else if (inputQueue.inLocalCode(Address.of(next.sagaId())).isEmpty()) {
+                    store.lock(next.sagaId())
+                            .ifPresent(saga -> trace.continueTrace(
+                                    saga, "saga parked input", () -> inputQueue.catchUp(saga, next.number())));
+                } else if (isCrowded) {
+                    parked.putOff(next.number(), null, now);
+                }
+            });
+        } catch (RuntimeException | Error e) { // In an outage this throws too.
+            transactions.executeWithoutResult(transaction -> inputQueue.postpone(next.number(), e));
+        }
+    }
+
+    private void route(ParkedInputs.Entry unread) {
+        var input = unread.input();
+        router.route(new SagaMessageRouter.Received(
+                inputQueue.messageOf(input).orElseThrow(),
+                input.envelope(),
+                unread.number(),
+                input.address().type()::equals));
+    }
+
+    private static String describe(ParkedInputs.Held held) {
+        return "an instance that can deliver %s parked inputs of saga %s%s"
+                .formatted(held.count(), held.saga(), held.failure() == null ? "" : ": " + LogText.of(held.failure()));
+    }
+}

@@ -1,0 +1,186 @@
+package io.highwater.saga.internal.messaging;
+
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.UuidV7;
+import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.Input;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaEvent.Replied;
+import io.highwater.saga.internal.execution.BusinessKeys;
+import io.highwater.saga.internal.execution.SagaInputQueue;
+import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.store.ParkedInput;
+import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.store.ParkedInput.Kind;
+import io.highwater.saga.store.StoredSaga;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.CannotAcquireLockException;
+
+/// Finds the sagas that a message starts, cancels or replies to. If one is not there, the message is parked: its start
+/// may wait in another partition, and PostgreSQL shows a commit to the relay before it shows it to others.
+///
+/// Thread-safety: any thread, inside a transaction.
+public final class SagaMessageRouter {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaReceiver");
+
+    /// For PostgreSQL to show a commit to all after it has shown it to the relay.
+    private static final Duration LONGEST_DELAY_OF_COMMIT = Duration.ofSeconds(10);
+
+    private final SagaDefinitionRegistry definitions;
+    private final Sagas sagas;
+    private final SagaInputQueue inputQueue;
+    private final Clock clock;
+
+    public SagaMessageRouter(SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue, Clock clock) {
+        this.definitions = definitions;
+        this.sagas = sagas;
+        this.inputQueue = inputQueue;
+        this.clock = clock;
+    }
+
+    /// @param number    its place among the parked inputs
+    /// @param sagaTypes those that it is read for
+    record Received(Object message, Envelope envelope, long number, Predicate<String> sagaTypes) {
+        boolean isFor(Address address) {
+            return address.sagaId() != null || sagaTypes.test(address.type());
+        }
+    }
+
+    /// Returns the types of the sagas that it has replied to.
+    Set<String> route(Received received) {
+        // By address, because several versions say the same, and several types may name the same saga.
+        var starts = new LinkedHashMap<Address, Object>();
+        var cancels = new LinkedHashMap<Address, String>();
+        var replies = new LinkedHashSet<Address>();
+        for (var definition : definitions.all()) {
+            var type = definition.type();
+            for (var input : definition.inputs(
+                    received.envelope().topic(), received.envelope().key(), received.message())) {
+                switch (input) {
+                    case Input.Start(var key, var data)
+                    when isNewest(definition) -> starts.putIfAbsent(Address.of(type, key), data);
+                    case Input.Start ignored -> {}
+                    case Input.Cancel(var key, var reason) -> cancels.putIfAbsent(Address.of(type, key), reason);
+                    case Input.ReplyAbout(var key) -> replies.add(Address.of(type, key));
+                    case Input.ReplyTo(var sagaId) -> replies.add(Address.of(sagaId));
+                }
+            }
+        }
+        starts.keySet().removeIf(address -> !received.isFor(address));
+        cancels.keySet().removeIf(address -> !received.isFor(address));
+        var reached = reply(received, replies, starts.keySet());
+        cancels.forEach((address, reason) -> cancel(received, address, reason, starts.keySet()));
+        starts.forEach((address, data) -> sagas.start(address.type(), address.businessKey(), data));
+        return reached;
+    }
+
+    private boolean isNewest(SagaDefinition<?> definition) {
+        return definitions.newest(definition.type()).version() == definition.version();
+    }
+
+    /// Sagas of several types may have the same business key. Then the reply is for the one whose command it names,
+    /// and for those with a wait for it.
+    ///
+    /// @param started a message is no reply to the saga that it starts
+    private Set<String> reply(Received received, Set<Address> addresses, Set<Address> started) {
+        var reply = SagaInputQueue.replied(received.message(), received.envelope());
+        var found = new LinkedHashMap<UUID, StoredSaga>();
+        var busy = new HashSet<UUID>();
+        var missing = new ArrayList<Address>();
+        for (var address : addresses) {
+            var inLocalCode = inputQueue.inLocalCode(address);
+            inLocalCode.ifPresent(saga -> busy.add(saga.id()));
+            inLocalCode
+                    .or(() -> inputQueue.open(address, received.number()))
+                    .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
+        }
+        // Of several sagas that are not there yet, the cause will tell which one has asked.
+        var mayNameOne = !reply.causedBy().equals(Replied.UNSTATED)
+                && missing.stream().filter(it -> it.sagaId() == null).count() > 1;
+        for (var address : missing) {
+            if (received.isFor(address) && !started.contains(address)) {
+                var isShared =
+                        (!found.isEmpty() || mayNameOne) && !definitions.isSignal(address.type(), reply.message());
+                var outcome =
+                        park(new ParkedInput(isShared ? Kind.SHARED_REPLY : Kind.REPLY, address, received.envelope()));
+                var saga = LogText.of(address);
+                (found.isEmpty() ? LOG.atWarn() : LOG.atDebug())
+                        .addKeyValue("for", saga)
+                        .log("{} for an unknown saga: {}; {}", reply.name(), saga, outcome);
+            }
+        }
+        deliver(received, reply, found.values(), busy);
+        return found.values().stream().map(StoredSaga::type).collect(Collectors.toSet());
+    }
+
+    /// @param busy those in local code
+    private void deliver(Received received, Replied reply, Collection<StoredSaga> found, Set<UUID> busy) {
+        var hasAsker = found.size() > 1 && found.stream().anyMatch(saga -> hasAsked(saga, reply));
+        for (var saga : found) {
+            if (received.sagaTypes().test(saga.type())
+                    && (!hasAsker || hasAsked(saga, reply) || definitions.isSignal(saga.type(), reply.message()))) {
+                if (busy.contains(saga.id())) {
+                    inputQueue.park(new ParkedInput(Kind.REPLY, Address.of(saga.id()), received.envelope()));
+                    continue;
+                }
+                // A listener of one saga's end may have moved the next.
+                var current = found.size() == 1
+                        ? saga
+                        : inputQueue
+                                .open(Address.of(saga.id()), received.number())
+                                .orElseThrow();
+                inputQueue.deliver(current, reply, to -> new ParkedInput(Kind.REPLY, to, received.envelope()));
+            }
+        }
+    }
+
+    private static boolean hasAsked(StoredSaga saga, Replied reply) {
+        return saga.state().hasCommand(saga.id(), reply.causedBy());
+    }
+
+    /// @param started a message does not cancel the saga that it starts
+    private void cancel(Received received, Address address, String reason, Set<Address> started) {
+        if (inputQueue.inLocalCode(address).isPresent()) {
+            inputQueue.park(ParkedInput.cancellation(address, reason));
+            return;
+        }
+        var saga = inputQueue.open(address, received.number());
+        if (saga.isPresent()) {
+            inputQueue.cancel(saga.get(), reason);
+        } else if (!started.contains(address)) {
+            var outcome = park(ParkedInput.cancellation(address, reason));
+            LOG.atWarn().log("a request to cancel {}, which has no saga; {}", LogText.of(address), outcome);
+        }
+    }
+
+    /// Returns what has become of it, for the log. Without the table, a reply to a young saga is delivered again.
+    private String park(ParkedInput input) {
+        var sagaId = input.address().sagaId();
+        if ((sagaId != null || BusinessKeys.isValid(input.address().businessKey())) && inputQueue.park(input)) {
+            return "kept in case the saga starts";
+        }
+        if (sagaId != null && isYoung(sagaId)) {
+            throw new CannotAcquireLockException("saga %s is not to be seen yet".formatted(sagaId));
+        }
+        return "dropped";
+    }
+
+    private boolean isYoung(UUID sagaId) {
+        var age = Duration.between(UuidV7.timeOf(sagaId), clock.instant());
+        return age.abs().compareTo(LONGEST_DELAY_OF_COMMIT) < 0;
+    }
+}

@@ -1,0 +1,158 @@
+package io.highwater.saga.internal.registry;
+
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.MessageTypes;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.engine.Saga;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaMachine;
+import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.Step;
+import io.highwater.saga.engine.StepKind;
+import io.highwater.saga.internal.data.DataCodec;
+import io.highwater.saga.internal.data.JsonCopier;
+import io.highwater.saga.internal.data.SagaJson;
+import io.highwater.saga.store.ExactData;
+import io.highwater.saga.store.StoredSaga;
+import io.highwater.saga.store.Version;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// The definitions of an application, by type and version.
+public final class SagaDefinitionRegistry {
+    private final Map<String, NavigableMap<Integer, SagaDefinition<?>>> byType = new TreeMap<>();
+    private final SagaJson json;
+    private final MessageTypeRegistry messageTypes;
+
+    /// @param json writes and reads the data of sagas
+    public SagaDefinitionRegistry(List<SagaDefinition<?>> definitions, SagaJson json) {
+        this.json = json;
+        for (var definition : definitions) {
+            var versions = byType.computeIfAbsent(definition.type(), type -> new TreeMap<>());
+            if (versions.put(definition.version(), definition) != null) {
+                throw new SetupException(
+                        "Two beans define %s: give the changed one the next version.".formatted(definition));
+            }
+        }
+        messageTypes = new MessageTypeRegistry(all());
+    }
+
+    public MessageTypeRegistry messageTypes() {
+        return messageTypes;
+    }
+
+    public Set<Version> versions() {
+        return messageTypes.routesByVersion().keySet();
+    }
+
+    public List<SagaDefinition<?>> all() {
+        return byType.values().stream()
+                .flatMap(versions -> versions.values().stream())
+                .toList();
+    }
+
+    public boolean hasLocalSteps() {
+        return all().stream().flatMap(it -> it.steps().stream()).anyMatch(step -> step.kind() == StepKind.LOCAL);
+    }
+
+    /// Whether a wait in any version of the type takes this message.
+    public boolean isSignal(String type, Object message) {
+        return all().stream().anyMatch(it -> it.type().equals(type) && it.isSignal(message));
+    }
+
+    /// The version under which new sagas start.
+    ///
+    /// @throws IllegalArgumentException when the type is not defined
+    public SagaDefinition<?> newest(String type) {
+        var versions = byType.get(type);
+        if (versions == null) {
+            throw new IllegalArgumentException(
+                    "no SagaDefinition bean has the type %s, only %s".formatted(type, byType.keySet()));
+        }
+        return versions.lastEntry().getValue();
+    }
+
+    /// The definition that has the type and the version of this saga, whatever its steps are by now.
+    public Optional<SagaDefinition<?>> of(StoredSaga saga) {
+        return Optional.ofNullable(byType.getOrDefault(saga.type(), Collections.emptyNavigableMap())
+                .get(saga.version()));
+    }
+
+    /// The definition under which this saga goes on.
+    ///
+    /// @throws StrandedSagaException when its version is gone, or has other steps now
+    public SagaDefinition<?> toRun(StoredSaga saga) {
+        var definition = of(saga).orElseThrow(() -> new StrandedSagaException(
+                saga, "which is not defined: keep its definition beside the new one until its sagas have ended"));
+        var names = saga.state().steps().stream().map(StepState::name).toList();
+        var sameSteps = saga.outline().isEmpty()
+                ? names.equals(definition.steps().stream().map(Step::name).toList())
+                : saga.outline().equals(definition.outline());
+        if (!sameSteps) {
+            throw new StrandedSagaException(
+                    saga,
+                    "whose steps have changed from [%s] to [%s]: restore them, and define the new steps as version %s"
+                            .formatted(
+                                    saga.outline().isEmpty() ? String.join(", ", names) : saga.outline(),
+                                    definition.outline(),
+                                    newest(saga.type()).version() + 1));
+        }
+        return definition;
+    }
+
+    public <D> DataCodec<D> codec(SagaDefinition<D> definition) {
+        return new DataCodec<>(json, definition);
+    }
+
+    /// @param loaded the data that was read from `stored`
+    public <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, ExactData stored) {
+        return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored));
+    }
+
+    /// @throws IllegalArgumentException when it cannot be read back
+    public StoredSaga.Reply write(Object reply) {
+        var written = new DataCodec<>(json, reply.getClass()).writeMessage(reply);
+        return new StoredSaga.Reply(MessageTypes.of(reply.getClass()).orElseThrow(), written);
+    }
+
+    /// @throws StrandedSagaException when the stored data or replies do not fit the definition's classes
+    public <D> Saga<D> read(StoredSaga saga, SagaDefinition<D> definition) {
+        var replies = new HashMap<String, Object>();
+        saga.replies().forEach((step, reply) -> {
+            var type = messageTypes
+                    .classOf(reply.type())
+                    .orElseThrow(() -> new StrandedSagaException(
+                            saga, "which no longer reads %s: restore that reply".formatted(reply.type())));
+            replies.put(step, read(saga, type, () -> new DataCodec<>(json, type).readMessage(reply.json())));
+        });
+        return new Saga<>(
+                saga.id(),
+                saga.businessKey(),
+                read(saga, definition.dataType(), () -> codec(definition).read(saga.fullData())),
+                replies);
+    }
+
+    private <T> T read(StoredSaga saga, Class<?> type, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException e) {
+            var stranded = new StrandedSagaException(
+                    saga,
+                    "whose class %s cannot read the data of saga %s (%s): migrate the data, or restore the class and give the new one to version %s"
+                            .formatted(
+                                    type.getSimpleName(),
+                                    saga.id(),
+                                    LogText.of(e.getMessage()),
+                                    newest(saga.type()).version() + 1));
+            stranded.initCause(e);
+            throw stranded;
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.highwater.saga.internal.registry;
+
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.store.SagaViews;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.BadSqlGrammarException;
+
+/// The check at the start: can every saga that has not ended go on under these definitions?
+public final class StrandedSagaCheck {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.StrandedSagas");
+
+    private final SagaDefinitionRegistry definitions;
+    private final SagaViews views;
+
+    public StrandedSagaCheck(SagaDefinitionRegistry definitions, SagaViews views) {
+        this.definitions = definitions;
+        this.views = views;
+    }
+
+    /// @param allowed whether they are only logged
+    /// @throws SetupException when some cannot go on
+    public void check(boolean allowed) {
+        var flaws =
+                cohorts().stream().flatMap(cohort -> flawOf(cohort).stream()).toList();
+        if (flaws.isEmpty()) { // The oldest saga may have no value in a field that was renamed.
+            flaws = views.cohortsByField().stream()
+                    .flatMap(cohort -> flawOf(cohort).stream())
+                    .limit(1)
+                    .toList();
+        }
+        if (flaws.isEmpty()) {
+            return;
+        }
+        var what = String.join("; and ", flaws);
+        if (!allowed) {
+            throw new SetupException("This start would strand %s.".formatted(what));
+        }
+        LOG.atError().log("stranded: {}", what);
+    }
+
+    private List<SagaViews.Cohort> cohorts() {
+        try {
+            return views.cohorts();
+        } catch (BadSqlGrammarException e) {
+            throw new SetupException(
+                    "The table saga_instance cannot be read: grant access to it, and apply %s."
+                            .formatted(String.join(" and ", SagaStore.SCHEMA.scripts())),
+                    e);
+        }
+    }
+
+    private Optional<String> flawOf(SagaViews.Cohort cohort) {
+        try {
+            definitions.read(cohort.oldest(), definitions.toRun(cohort.oldest()));
+            return Optional.empty();
+        } catch (StrandedSagaException e) {
+            return Optional.of(e.of(cohort.count()));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.highwater.saga.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/// Between values and the columns of `saga_instance`.
+final class SagaColumns {
+    static final String SAGA = "saga_id, type, version, outline, business_key, data, state, traceparent, updated_at";
+    static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";
+
+    private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(u0000|.)");
+
+    private SagaColumns() {}
+
+    /// A row of [#SELECT_SAGA].
+    static StoredSaga saga(ResultSet row, int number) throws SQLException {
+        return saga(row, false);
+    }
+
+    static StoredSaga saga(ResultSet row, boolean hasParked) throws SQLException {
+        var state = StateJson.read(row.getString("state"));
+        var data = row.getString("data");
+        var exact = state.exactData();
+        return new StoredSaga(
+                row.getObject("saga_id", UUID.class),
+                row.getString("type"),
+                row.getInt("version"),
+                row.getString("outline"),
+                row.getString("business_key"),
+                data,
+                state.toState(),
+                row.getString("traceparent"),
+                instant(row, "updated_at"),
+                Objects.requireNonNullElse(state.replies(), Map.of()),
+                hasParked,
+                exact == null ? null : exact.of(data));
+    }
+
+    static Instant instant(ResultSet row, String column) throws SQLException {
+        return row.getObject(column, OffsetDateTime.class).toInstant();
+    }
+
+    static OffsetDateTime time(Instant time) {
+        return time.atOffset(ZoneOffset.UTC);
+    }
+
+    /// A reason may come from anybody, and must not stop its saga by the one character that PostgreSQL refuses.
+    static String text(String text) {
+        return text.replace('\0', '\uFFFD');
+    }
+
+    /// The same for JSON.
+    static String json(String json) {
+        return JSON_ESCAPE.matcher(json).replaceAll(escape -> escape.group(1).length() > 1 ? "\uFFFD" : "$0");
+    }
+}

@@ -1,0 +1,71 @@
+package io.highwater.saga.testing;
+
+import io.highwater.outbox.LogText;
+import io.highwater.saga.engine.Copier;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.internal.data.DataCodec;
+import io.highwater.saga.internal.data.JsonCopier;
+import io.highwater.saga.internal.data.SagaJson;
+import io.highwater.saga.store.ExactData;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Stores and loads as the library does, without a database.
+final class SimulatedStorage<D> implements Copier<D> {
+    private static final Logger LOG = LoggerFactory.getLogger(SagaTester.class);
+
+    /// With the modules on the class path, as in Spring Boot.
+    private static final SagaJson DEFAULT_JSON =
+            new SagaJson(JsonMapper.builder().findAndAddModules().build(), false);
+
+    private final SagaJson json;
+    private final DataCodec<D> codec;
+    private final boolean hasOwnMapper;
+    private boolean warned;
+
+    SimulatedStorage(SagaDefinition<D> definition, @Nullable JsonMapper mapper) {
+        this.json = mapper == null ? DEFAULT_JSON : new SagaJson(mapper, false);
+        this.codec = new DataCodec<>(json, definition);
+        this.hasOwnMapper = mapper != null;
+    }
+
+    D load(String stored) {
+        return codec.read(new ExactData(stored));
+    }
+
+    @Override
+    public D copyData(D data) {
+        return copyOf(data, () -> codec.write(data).copy());
+    }
+
+    @Override
+    public Object copyMessage(Object message) {
+        return copyOf(message, () -> JsonCopier.copyMessage(json, message));
+    }
+
+    /// What the default mapper cannot read at all may only need a module of the application.
+    private <T> T copyOf(T value, Supplier<T> copy) {
+        try {
+            return copy.get();
+        } catch (IllegalArgumentException e) {
+            if (hasOwnMapper || e.getCause() == null) {
+                throw e;
+            }
+            if (!warned) {
+                warned = true;
+                LOG.warn(
+                        "this test does not store and load, unless it gets the application's jsonMapper(…): {}",
+                        LogText.of(e.getMessage()));
+            }
+            return value;
+        }
+    }
+
+    /// Commands are built from copies, and not every class has an `equals`.
+    boolean isSame(Object command, Object repeated) {
+        return command.equals(repeated) || json.differences(command, repeated).isEmpty();
+    }
+}

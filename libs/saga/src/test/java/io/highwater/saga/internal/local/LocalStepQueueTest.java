@@ -1,0 +1,42 @@
+package io.highwater.saga.internal.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.saga.engine.Leg;
+import io.highwater.saga.internal.execution.LocalStepKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LocalStepQueueTest {
+    @Test
+    void twoStepsThatHangLeaveAThreadForAThird() {
+        var gate = new Semaphore(0);
+        var begun = new CopyOnWriteArrayList<String>();
+        var queue = new LocalStepQueue(
+                (_, code) -> {
+                    begun.add(code.step());
+                    gate.acquireUninterruptibly();
+                },
+                4);
+        queue.start();
+        try {
+            for (var step : List.of("a", "b", "c")) {
+                IntStream.range(0, 3)
+                        .forEach(saga -> queue.add(new UUID(0, saga), new LocalStepKey("trip", Leg.ACTION, step)));
+            }
+            await().atMost(Duration.ofMinutes(1)).until(() -> begun.size() == 4);
+            assertThat(begun).containsExactlyInAnyOrder("a", "a", "b", "c");
+
+            gate.release(9);
+            await().atMost(Duration.ofMinutes(1)).until(() -> begun.size() == 9);
+        } finally {
+            queue.stop();
+        }
+    }
+}
