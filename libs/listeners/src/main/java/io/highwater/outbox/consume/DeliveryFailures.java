@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.consume.internal.failure.DeadLetters;
-import io.highwater.outbox.consume.internal.failure.FailureLog;
+import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
+import io.highwater.outbox.consume.internal.failure.FailureLogger;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.outage.OutageLog;
@@ -11,10 +11,10 @@ import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 
-/// What becomes of a record whose handling failed: waited for, tried again, or moved to [DeadLetters].
+/// What becomes of a record whose handling failed: waited for, tried again, or moved to [DeadLetterRecoverer].
 public final class DeliveryFailures {
     /// Suffix of the topic that takes what could not be handled.
-    public static final String DEAD_LETTER_SUFFIX = DeadLetters.SUFFIX;
+    public static final String DEAD_LETTER_SUFFIX = DeadLetterRecoverer.SUFFIX;
 
     private DeliveryFailures() {}
 
@@ -28,9 +28,9 @@ public final class DeliveryFailures {
     /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages, MeterRegistry meters) {
-        var handler = new RetainingErrorHandler(new DeadLetters(deadLetters));
+        var handler = new RetainingErrorHandler(new DeadLetterRecoverer(deadLetters));
         handler.setBackOffFunction((record, thrown) -> new RetryPolicy(attempts).backOff(thrown));
-        handler.setRetryListeners(new FailureLog(outages, meters));
+        handler.setRetryListeners(new FailureLogger(outages, meters));
         // Reported by the listener above, once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);
         return handler;

@@ -5,17 +5,17 @@ import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
-import io.highwater.outbox.consume.internal.batch.LogKeys;
+import io.highwater.outbox.consume.internal.batch.MessageMdc;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
-import io.highwater.outbox.consume.internal.failure.OtherServers;
+import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
-import io.highwater.outbox.consume.internal.position.LostRecords;
+import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import io.highwater.outbox.consume.internal.position.PositionTable;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
-import io.highwater.outbox.consume.internal.topic.Acls;
-import io.highwater.outbox.consume.internal.topic.BrokerTopics;
-import io.highwater.outbox.consume.internal.topic.NeededTopics;
+import io.highwater.outbox.consume.internal.topic.AclCheck;
+import io.highwater.outbox.consume.internal.topic.RequiredTopics;
+import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -149,17 +149,17 @@ public final class ListenersAutoConfiguration {
     }
 
     @Bean
-    LostRecords highwaterLostRecords(ObjectProvider<MeterRegistry> registries) {
-        return new LostRecords(registries.getIfUnique(() -> Metrics.globalRegistry), Clock.systemUTC());
+    LostRecordsReporter highwaterLostRecords(ObjectProvider<MeterRegistry> registries) {
+        return new LostRecordsReporter(registries.getIfUnique(() -> Metrics.globalRegistry), Clock.systemUTC());
     }
 
     @Bean
-    PositionTracker highwaterPositionTracker(DataSource dataSource, Tables tables, LostRecords losses) {
+    PositionTracker highwaterPositionTracker(DataSource dataSource, Tables tables, LostRecordsReporter losses) {
         return new PositionTracker(new PositionTable(dataSource, tables), losses, Clock.systemUTC());
     }
 
     @Bean
-    BatchHandler.Surroundings highwaterListenerSurroundings(
+    BatchHandler.Context highwaterListenerSurroundings(
             PayloadReader payloads,
             Inbox inbox,
             DataSource dataSource,
@@ -176,7 +176,7 @@ public final class ListenersAutoConfiguration {
                             + " mark the database's as @Primary.");
         }
         var transactions = new ListenerTransactions(transactionManager, dataSource, guard, timeout);
-        return new BatchHandler.Surroundings(
+        return new BatchHandler.Context(
                 payloads,
                 inbox,
                 transactions,
@@ -184,16 +184,16 @@ public final class ListenersAutoConfiguration {
                 // A URL may have a password among its parameters.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
                         .split("\\?")[0]),
-                new OtherServers(settings.waitForOtherServers()),
+                new DependencyOutages(settings.waitForOtherServers()),
                 observations.getIfUnique(() -> ObservationRegistry.NOOP),
-                new LogKeys(settings.logFields(), settings.correlationLogKey()));
+                new MessageMdc(settings.logFields(), settings.correlationLogKey()));
     }
 
     /// No default candidate, so that the application still gets its own factory when it asks by type.
     @Bean(name = MessageListenerContainerFactory.NAME, defaultCandidate = false)
     @ConditionalOnMissingBean(name = MessageListenerContainerFactory.NAME)
     MessageListenerContainerFactory highwaterListenerContainerFactory(
-            BatchHandler.Surroundings surroundings,
+            BatchHandler.Context context,
             KafkaClients clients,
             RetryQueues retries,
             PositionTracker positions,
@@ -201,11 +201,10 @@ public final class ListenersAutoConfiguration {
             KafkaProperties properties,
             ObjectProvider<MeterRegistry> registries) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
-        var factory =
-                new MessageListenerContainerFactory(surroundings, meters, retries, positions, settings.concurrency());
+        var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
         factory.setConsumerFactory(clients.consumers());
-        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
-                clients.deadLetters(), settings.attempts(), surroundings.outages(), meters));
+        factory.setCommonErrorHandler(
+                DeliveryFailures.errorHandler(clients.deadLetters(), settings.attempts(), context.outages(), meters));
         factory.setAutoStartup(properties.getListener().isAutoStartup());
         return factory;
     }
@@ -226,13 +225,13 @@ public final class ListenersAutoConfiguration {
             @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory,
             ObjectProvider<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories,
             ObjectProvider<KafkaListenerEndpointRegistry> registries,
-            BatchHandler.Surroundings surroundings,
+            BatchHandler.Context context,
             SchemaSettings schema) {
         return new StartCheck(() -> {
-            new SharedGroups(factory, factories.stream())
+            new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
             if (!factory.typedContainers().isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
-                surroundings.transactions().checkManager();
+                context.transactions().checkManager();
             }
         });
     }
@@ -249,13 +248,13 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<Clock> clock) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
         var outages = new OutageLog("the broker at " + clients.cluster());
-        Supplier<BrokerTopics> needed = () -> {
-            var acls = Acls.of(factory.waitingForTopics());
+        Supplier<TopicProvisioner> needed = () -> {
+            var acls = AclCheck.of(factory.waitingForTopics());
             var wanted = declared.orderedStream()
                     .filter(topic ->
                             settings.createDeclaredTopics() || acls.usedTopics().contains(topic.name()));
-            var all = NeededTopics.of(acls, wanted, topics::topic, settings.keepDeadLetters());
-            return new BrokerTopics(clients.cluster(), clients.admin(), all, acls, outages, meters);
+            var all = RequiredTopics.of(acls, wanted, topics::topic, settings.keepDeadLetters());
+            return new TopicProvisioner(clients.cluster(), clients.admin(), all, acls, outages, meters);
         };
         var subscriptions = new Subscriptions(
                 needed,
@@ -276,22 +275,22 @@ public final class ListenersAutoConfiguration {
     @ConditionalOnClass(HealthIndicator.class)
     static final class HealthConfiguration {
         @Bean
-        ListenersHealth listenersHealthIndicator(
+        ListenersHealthIndicator listenersHealthIndicator(
                 Subscriptions subscriptions,
-                BatchHandler.Surroundings surroundings,
+                BatchHandler.Context context,
                 HandlerTimeout timeout,
                 RetryQueues retries) {
-            return new ListenersHealth(
+            return new ListenersHealthIndicator(
                     subscriptions,
                     timeout,
-                    List.of(subscriptions.outages(), surroundings.outages()),
-                    surroundings.otherServers(),
+                    List.of(subscriptions.outages(), context.outages()),
+                    context.otherServers(),
                     retries);
         }
 
         @Bean
-        LostRecordsHealth lostRecordsHealthIndicator(LostRecords losses) {
-            return new LostRecordsHealth(losses);
+        LostRecordsHealthIndicator lostRecordsHealthIndicator(LostRecordsReporter losses) {
+            return new LostRecordsHealthIndicator(losses);
         }
     }
 }

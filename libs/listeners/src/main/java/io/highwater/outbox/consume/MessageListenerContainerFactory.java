@@ -3,8 +3,8 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.BatchListener;
-import io.highwater.outbox.consume.internal.batch.ConsumerLag;
-import io.highwater.outbox.consume.internal.batch.IdlePositions;
+import io.highwater.outbox.consume.internal.batch.ConsumerLagMetrics;
+import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
@@ -54,7 +54,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     private static final PreparesBatches UNPREPARED = messages -> {};
 
-    private final BatchHandler.Surroundings surroundings;
+    private final BatchHandler.Context context;
     private final MeterRegistry meters;
     private final RetryQueues retries;
     private final PositionTracker positions;
@@ -66,13 +66,13 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     /// @param concurrency consumers of each listener
     MessageListenerContainerFactory(
-            BatchHandler.Surroundings surroundings,
+            BatchHandler.Context context,
             MeterRegistry meters,
             RetryQueues retries,
             PositionTracker positions,
             int concurrency) {
 
-        this.surroundings = surroundings;
+        this.context = context;
         this.meters = meters;
         this.retries = retries;
         this.positions = positions;
@@ -109,7 +109,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
         var methods = (MethodKafkaListenerEndpoint<byte[], byte[]>) endpoint;
         var listener = listener(groupOf(endpoint), routes, preparationOf(methods.getBean()));
-        methods.setMessageHandlerMethodFactory(new ListenerArguments(Objects.requireNonNull(application)
+        methods.setMessageHandlerMethodFactory(new ListenerArgumentResolver(Objects.requireNonNull(application)
                 .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
                 .getMessageHandlerMethodFactory()));
         methods.setBatchListener(true);
@@ -117,7 +117,8 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             var byRecord = new IdentityHashMap<ConsumerRecord<?, ?>, Message<?>>();
             IntStream.range(0, records.size()).forEach(index -> byRecord.put(records.get(index), converted.get(index)));
             listener.onMessages(records, Objects.requireNonNull(consumer), (record, payload, envelope) -> {
-                var message = ListenerArguments.of(Objects.requireNonNull(byRecord.get(record)), record, payload);
+                var message =
+                        ListenerArgumentResolver.of(Objects.requireNonNull(byRecord.get(record)), record, payload);
                 method.invoke(record, acknowledgment, consumer, message);
             });
         });
@@ -141,7 +142,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     }
 
     /// Spring converts all records of a batch before the first is handled, so one odd header would fail them all.
-    /// [ListenerArguments] maps them later.
+    /// [ListenerArgumentResolver] maps them later.
     private static void mapNoHeaders(ConcurrentMessageListenerContainer<?, ?> container) {
         if (container.getContainerProperties().getMessageListener()
                 instanceof MessagingMessageListenerAdapter<?, ?> adapter) {
@@ -189,10 +190,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     private BatchListener listener(String group, Routes routes, PreparesBatches preparation) {
         return new BatchListener(
-                new BatchHandler(group, routes, surroundings, preparation::prepare),
-                surroundings.transactions().timeout(),
-                surroundings.otherServers(),
-                new ConsumerLag(),
+                new BatchHandler(group, routes, context, preparation::prepare),
+                context.transactions().timeout(),
+                context.otherServers(),
+                new ConsumerLagMetrics(),
                 recordCount -> batchObserver.accept(recordCount));
     }
 
@@ -218,7 +219,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setObservationEnabled(false); // Each message is observed, not each batch.
         properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(container.getGroupId() + "-"));
         container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
-        IdlePositions.commitFor(container, COMMIT_PERIOD, listener);
+        IdleOffsetCommitter.commitFor(container, COMMIT_PERIOD, listener);
         listener.lag().register(container, retries, meters);
         typed.put(container, listener.batches().routes());
         if (container.isAutoStartup()) {

@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.consume.internal.topic.BrokerTopics;
+import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
@@ -24,13 +24,13 @@ public final class Subscriptions implements SmartLifecycle {
     /// The broker has just answered when the consumers start. On a busy machine they need a while to connect.
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(30);
 
-    private final Supplier<BrokerTopics> topics;
+    private final Supplier<TopicProvisioner> topics;
     private final Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers;
     private final Duration topicCheckInterval;
     private final HandlerTimeout timeout;
     private final OutageLog outages;
     private final Clock clock;
-    private volatile Listeners listeners;
+    private volatile ListenerMonitor listeners;
     private volatile @Nullable Instant listeningSince;
     private final Map<String, Instant> groupsListeningSince = new ConcurrentHashMap<>();
     private @Nullable Thread starter;
@@ -39,7 +39,7 @@ public final class Subscriptions implements SmartLifecycle {
     /// @param containers the listeners, asked for at the start
     /// @param outages    of the broker
     Subscriptions(
-            Supplier<BrokerTopics> topics,
+            Supplier<TopicProvisioner> topics,
             Duration topicCheckInterval,
             Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers,
             HandlerTimeout timeout,
@@ -51,11 +51,11 @@ public final class Subscriptions implements SmartLifecycle {
         this.timeout = timeout;
         this.outages = outages;
         this.clock = clock;
-        this.listeners = new Listeners(List.of(), clock);
+        this.listeners = new ListenerMonitor(List.of(), clock);
     }
 
-    private static Listeners.Listener watched(ConcurrentMessageListenerContainer<byte[], byte[]> container) {
-        return new Listeners.Listener(
+    private static ListenerMonitor.Listener watched(ConcurrentMessageListenerContainer<byte[], byte[]> container) {
+        return new ListenerMonitor.Listener(
                 String.valueOf(container.getGroupId()), container::isInExpectedState, () -> restart(container));
     }
 
@@ -110,7 +110,7 @@ public final class Subscriptions implements SmartLifecycle {
         }
     }
 
-    private void watch(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members, BrokerTopics needed)
+    private void watch(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members, TopicProvisioner needed)
             throws InterruptedException {
         var connectedBy = clock.instant().plus(TIME_TO_CONNECT);
         var sinceTopicCheck = Duration.ZERO;
@@ -132,7 +132,8 @@ public final class Subscriptions implements SmartLifecycle {
 
     private synchronized void startAll(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members) {
         if (starter != null) {
-            var all = new Listeners(members.stream().map(Subscriptions::watched).toList(), clock);
+            var all = new ListenerMonitor(
+                    members.stream().map(Subscriptions::watched).toList(), clock);
             all.start();
             listeners = all;
         }

@@ -107,7 +107,7 @@ class BatchesIT {
     private JdbcClient jdbc;
 
     @Autowired
-    private BatchHandler.Surroundings surroundings;
+    private BatchHandler.Context surroundings;
 
     @Autowired
     private DataSource database;
@@ -545,7 +545,7 @@ class BatchesIT {
 
     /// Its handlers have a time limit on the test's clock.
     private ConcurrentMessageListenerContainer<byte[], byte[]> limitedMember(Runnable handler) {
-        var limited = new BatchHandler.Surroundings(
+        var limited = new BatchHandler.Context(
                 surroundings.payloads(),
                 surroundings.inbox(),
                 new ListenerTransactions(
@@ -566,7 +566,8 @@ class BatchesIT {
     private Health health() {
         var subscriptions =
                 new Subscriptions(() -> null, PATIENCE, List::of, timeout, surroundings.outages(), Clock.systemUTC());
-        return new ListenersHealth(subscriptions, timeout, List.of(), surroundings.otherServers(), retries).health();
+        return new ListenersHealthIndicator(subscriptions, timeout, List.of(), surroundings.otherServers(), retries)
+                .health();
     }
 
     private void awaitHandled(int count) {

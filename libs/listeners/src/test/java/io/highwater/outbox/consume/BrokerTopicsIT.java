@@ -3,9 +3,9 @@ package io.highwater.outbox.consume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.outbox.consume.internal.topic.Acls;
-import io.highwater.outbox.consume.internal.topic.BrokerTopics;
-import io.highwater.outbox.consume.internal.topic.NeededTopics;
+import io.highwater.outbox.consume.internal.topic.AclCheck;
+import io.highwater.outbox.consume.internal.topic.RequiredTopics;
+import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -78,10 +78,10 @@ class BrokerTopicsIT {
                 .isOne();
     }
 
-    private BrokerTopics topics(boolean keepDeadLetters) {
-        var acls = new Acls(List.of(topic), List.of());
-        var needed = NeededTopics.of(acls, Stream.empty(), new TopicSettings(3, (short) 1)::topic, keepDeadLetters);
-        return new BrokerTopics("the test's", cluster, needed, acls, new OutageLog("the broker"), meters);
+    private TopicProvisioner topics(boolean keepDeadLetters) {
+        var acls = new AclCheck(List.of(topic), List.of());
+        var needed = RequiredTopics.of(acls, Stream.empty(), new TopicSettings(3, (short) 1)::topic, keepDeadLetters);
+        return new TopicProvisioner("the test's", cluster, needed, acls, new OutageLog("the broker"), meters);
     }
 
     private String retentionOf(String name) throws Exception {

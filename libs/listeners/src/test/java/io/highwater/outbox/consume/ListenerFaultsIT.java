@@ -129,7 +129,7 @@ class ListenerFaultsIT {
     private KafkaClients clients;
 
     @Autowired
-    private BatchHandler.Surroundings surroundings;
+    private BatchHandler.Context context;
 
     @Autowired
     private RetryQueues retries;
@@ -398,7 +398,7 @@ class ListenerFaultsIT {
         var isKilled = new AtomicBoolean();
         var consumers = new KafkaClients(clients.consumers().getConfigurationProperties(), Map.of(), true).consumers();
         consumers.addPostProcessor(consumer -> new Commits(consumer, isKilled).proxy());
-        var containers = new MessageListenerContainerFactory(surroundings, meters, retries, positions, 1);
+        var containers = new MessageListenerContainerFactory(context, meters, retries, positions, 1);
         containers.setConsumerFactory(consumers);
         var instance = containers.createContainer(
                 group,

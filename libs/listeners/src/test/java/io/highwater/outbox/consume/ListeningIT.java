@@ -82,7 +82,7 @@ class ListeningIT {
     private Subscriptions subscriptions;
 
     @Autowired
-    private ListenersHealth health;
+    private ListenersHealthIndicator health;
 
     @Autowired
     private JdbcClient jdbc;

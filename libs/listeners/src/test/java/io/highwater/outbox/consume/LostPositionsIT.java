@@ -2,7 +2,7 @@ package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.outbox.consume.internal.position.LostRecords;
+import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import io.highwater.outbox.consume.internal.position.PositionTable;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.position.ResetPolicy;
@@ -39,7 +39,7 @@ class LostPositionsIT extends ListenerFixture {
     private static final Map<String, String> CLASSIC = Map.of("group.protocol", "classic");
 
     @Autowired
-    private LostRecordsHealth health;
+    private LostRecordsHealthIndicator health;
 
     @Autowired
     private JdbcClient jdbc;
@@ -93,7 +93,8 @@ class LostPositionsIT extends ListenerFixture {
     }
 
     @Test
-    void thePositionOutlastsTheProcess(@Autowired DataSource database, @Autowired LostRecords losses) throws Exception {
+    void thePositionOutlastsTheProcess(@Autowired DataSource database, @Autowired LostRecordsReporter losses)
+            throws Exception {
         try (var earlier = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());
                 var consumer = earlier.addTo(new MockConsumer<>("none"), name, new ResetPolicy.Earliest())) {
             consumer.commitSync(Map.of(first, new OffsetAndMetadata(0)));
@@ -111,7 +112,7 @@ class LostPositionsIT extends ListenerFixture {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void withoutItsTableTheLogSaysWhatToApply(@Autowired LostRecords losses, CapturedOutput log) {
+    void withoutItsTableTheLogSaysWhatToApply(@Autowired LostRecordsReporter losses, CapturedOutput log) {
         var database = new DriverManagerDataSource(
                 TestDatabase.jdbcUrl("payments") + "?currentSchema=absent", "payments", "payments");
         try (var tracker = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());

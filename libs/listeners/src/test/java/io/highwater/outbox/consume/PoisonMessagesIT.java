@@ -41,7 +41,8 @@ class PoisonMessagesIT extends ListenerFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void aFloodOfFailuresPausesOnlyItsPartition(String protocol, @Autowired ListenersHealth health) throws Exception {
+    void aFloodOfFailuresPausesOnlyItsPartition(String protocol, @Autowired ListenersHealthIndicator health)
+            throws Exception {
         send(
                 0,
                 IntStream.range(0, 100_000)

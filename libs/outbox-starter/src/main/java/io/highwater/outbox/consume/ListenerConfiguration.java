@@ -21,8 +21,8 @@ import org.springframework.kafka.listener.CommonErrorHandler;
 @SuppressWarnings("deprecation")
 public class ListenerConfiguration {
     @Bean
-    OutageLog databaseOutages(BatchHandler.Surroundings surroundings) {
-        return surroundings.outages();
+    OutageLog databaseOutages(BatchHandler.Context context) {
+        return context.outages();
     }
 
     @Bean
@@ -39,13 +39,12 @@ public class ListenerConfiguration {
     MessageListenerContainerFactory kafkaListenerContainerFactory(
             ConcurrentKafkaListenerContainerFactoryConfigurer configurer,
             ConsumerFactory<?, ?> consumers,
-            BatchHandler.Surroundings surroundings,
+            BatchHandler.Context context,
             MeterRegistry meters,
             RetryQueues retries,
             PositionTracker positions,
             ListenerSettings settings) {
-        var factory =
-                new MessageListenerContainerFactory(surroundings, meters, retries, positions, settings.concurrency());
+        var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
         configurer.configure(
                 (ConcurrentKafkaListenerContainerFactory<Object, Object>) (Object) factory,
                 (ConsumerFactory<Object, Object>) consumers);

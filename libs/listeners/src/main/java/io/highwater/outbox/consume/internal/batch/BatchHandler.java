@@ -6,7 +6,7 @@ import io.highwater.outbox.Envelope;
 import io.highwater.outbox.EnvelopeReader;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
-import io.highwater.outbox.consume.internal.failure.OtherServers;
+import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
@@ -39,7 +39,7 @@ public final class BatchHandler {
 
     private final String group;
     private final Routes routes;
-    private final Surroundings surroundings;
+    private final Context context;
     private final Consumer<List<Object>> preparation;
 
     /// What came of records that had a transaction of their own, for as long as the container retains them. A record
@@ -47,23 +47,23 @@ public final class BatchHandler {
     private final Map<ConsumerRecord<?, ?>, Result> results = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param group the consumer group, under whose name the inbox remembers what was handled
-    public BatchHandler(String group, Routes routes, Surroundings surroundings, Consumer<List<Object>> preparation) {
+    public BatchHandler(String group, Routes routes, Context context, Consumer<List<Object>> preparation) {
         this.group = group;
         this.routes = routes;
-        this.surroundings = surroundings;
+        this.context = context;
         this.preparation = preparation;
     }
 
     /// What all listeners of a service share.
-    public record Surroundings(
+    public record Context(
             PayloadReader payloads,
             Inbox inbox,
             ListenerTransactions transactions,
             OutageProbe probe,
             OutageLog outages,
-            OtherServers otherServers,
+            DependencyOutages otherServers,
             ObservationRegistry observations,
-            LogKeys logKeys) {}
+            MessageMdc logKeys) {}
 
     /// Calls the method or the lambda for a message.
     @FunctionalInterface
@@ -129,10 +129,10 @@ public final class BatchHandler {
 
     /// Ends an outage without a message, if the database answers. Returns whether it does.
     boolean recover() {
-        if (surroundings.probe().databaseIsDown(group)) {
+        if (context.probe().databaseIsDown(group)) {
             return false;
         }
-        surroundings.outages().up();
+        context.outages().up();
         return true;
     }
 
@@ -144,24 +144,24 @@ public final class BatchHandler {
         }
         var reachedHandlers = new AtomicBoolean();
         try {
-            surroundings.transactions().execute(group, "the batch at " + RecordFailure.position(first), transaction -> {
+            context.transactions().execute(group, "the batch at " + RecordFailure.position(first), transaction -> {
                 var open = withoutRepetitions(messages);
                 reachedHandlers.set(true);
                 callHandlers(open, call);
             });
         } catch (RuntimeException e) {
-            if (reachedHandlers.get() ? surroundings.probe().explains(group, e) : OutageProbe.isUnavailability(e)) {
+            if (reachedHandlers.get() ? context.probe().explains(group, e) : OutageProbe.isUnavailability(e)) {
                 throw new RecordFailure.Outage(first, e);
             }
-            surroundings.outages().up();
-            if (surroundings.otherServers().explain(e)) {
+            context.outages().up();
+            if (context.otherServers().explain(e)) {
                 throw new RecordFailure.OutageElsewhere(first, e);
             }
             throw new RecordFailure.Defect(first, e);
         } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
             throw new RecordFailure.Defect(first, e);
         }
-        surroundings.outages().up();
+        context.outages().up();
     }
 
     private void callHandlers(List<Message> messages, Call call) {
@@ -174,7 +174,7 @@ public final class BatchHandler {
     /// Notes the messages in the inbox, and leaves out those that it had.
     private List<Message> withoutRepetitions(List<Message> messages) {
         var ids = messages.stream().filter(Message::once).map(Message::id).toList();
-        var unknown = surroundings.inbox().acceptAll(group, ids);
+        var unknown = context.inbox().acceptAll(group, ids);
         var open = new ArrayList<Message>();
         for (var message : messages) {
             if (!message.once() || unknown.remove(message.id())) {
@@ -199,7 +199,7 @@ public final class BatchHandler {
     }
 
     private Object payloadOf(Envelope envelope, Class<?> type) {
-        return type.equals(Envelope.class) ? envelope : surroundings.payloads().read(envelope, type);
+        return type.equals(Envelope.class) ? envelope : context.payloads().read(envelope, type);
     }
 
     /// In the trace that the record's headers name.
@@ -211,8 +211,8 @@ public final class BatchHandler {
                         null,
                         DefaultKafkaListenerObservationConvention.INSTANCE,
                         () -> new KafkaRecordReceiverContext(message.record(), group, group, group, () -> null),
-                        surroundings.observations())
-                .observe(() -> surroundings.logKeys().during(message.envelope(), message.payload(), handling));
+                        context.observations())
+                .observe(() -> context.logKeys().during(message.envelope(), message.payload(), handling));
     }
 
     private record Message(ConsumerRecord<byte[], byte[]> record, Envelope envelope, Object payload, boolean once) {

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.batch;
 
 import io.highwater.outbox.consume.internal.batch.BatchHandler.Call;
-import io.highwater.outbox.consume.internal.failure.OtherServers;
+import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
 import io.highwater.outbox.consume.internal.retry.RetryQueue;
@@ -15,12 +15,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public record BatchListener(
         BatchHandler batches,
         HandlerTimeout timeout,
-        OtherServers otherServers,
-        ConsumerLag lag,
+        DependencyOutages otherServers,
+        ConsumerLagMetrics lag,
         IntConsumer onHandled) {
     public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Call call) {
         try {
-            GroupMembership.keepDuring(() -> batches.handle(records, call), consumer, timeout);
+            GroupKeepAlive.keepDuring(() -> batches.handle(records, call), consumer, timeout);
             if (consumer instanceof RetryQueue.Owner owner) {
                 owner.retryQueue()
                         .complete(records.stream()

@@ -55,7 +55,7 @@ public final class KafkaClients implements AutoCloseable {
         reading.putAll(consumer);
         reading.putAll(CONSUMER);
         ConnectTimeouts.addDefaults(reading);
-        consumers = new Consumers(reading, new GroupProtocol(adminOf(reading)), negotiates);
+        consumers = new TypedConsumerFactory(reading, new GroupProtocol(adminOf(reading)), negotiates);
 
         var writing = new HashMap<>(producer);
         writing.putAll(PRODUCER);

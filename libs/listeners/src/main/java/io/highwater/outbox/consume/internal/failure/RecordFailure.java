@@ -26,7 +26,7 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
         }
     }
 
-    /// One of the [OtherServers] is down.
+    /// One of the [DependencyOutages] is down.
     public static final class OutageElsewhere extends Outage {
         public OutageElsewhere(ConsumerRecord<?, ?> record, Throwable cause) {
             super(record, cause);

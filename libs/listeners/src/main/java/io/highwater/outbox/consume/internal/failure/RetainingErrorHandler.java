@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import io.highwater.outbox.consume.internal.client.Consumers;
+import io.highwater.outbox.consume.internal.client.TypedConsumerFactory;
 import io.highwater.outbox.consume.internal.retry.RetryQueue;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         if (consumer instanceof RetryQueue.Owner owner
                 && Causes.failureOf(thrown).orElse(null) instanceof RecordFailure.Defect defect) {
             owner.retryQueue().completeExcept(batch.partitions(), defect.unfinished());
-            new DefectHandler(recoverer, this::backOffOf, getRetryListeners())
+            new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
                     .handle(defect.all(), owner.retryQueue(), consumer);
             return ConsumerRecords.empty();
         }
@@ -96,7 +96,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         if (consumer instanceof RetryQueue.Owner owner) {
             owner.retryQueue().redeliver();
         }
-        if (thrown instanceof Consumers.MembershipEndedException) {
+        if (thrown instanceof TypedConsumerFactory.MembershipEndedException) {
             // Health then shows it, and Listeners starts it again.
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;

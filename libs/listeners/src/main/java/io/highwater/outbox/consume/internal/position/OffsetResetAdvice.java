@@ -37,7 +37,7 @@ final class OffsetResetAdvice extends ConsumerAdvice {
     private final String group;
     private final ResetPolicy policy;
     private final PositionTracker tracker;
-    private final LostRecords losses;
+    private final LostRecordsReporter losses;
 
     /// Resets whose offsets are still to be looked up, with the former position if there was one.
     private final Map<TopicPartition, OptionalLong> unreported = new HashMap<>();
@@ -58,7 +58,7 @@ final class OffsetResetAdvice extends ConsumerAdvice {
             String group,
             ResetPolicy policy,
             PositionTracker tracker,
-            LostRecords losses) {
+            LostRecordsReporter losses) {
         super(consumer);
         this.group = group;
         this.policy = policy;

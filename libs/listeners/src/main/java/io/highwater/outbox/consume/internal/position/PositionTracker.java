@@ -36,7 +36,7 @@ public final class PositionTracker implements AutoCloseable {
     private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
 
     private final PositionTable table;
-    private final LostRecords losses;
+    private final LostRecordsReporter losses;
     private final InstantSource clock;
     private final Map<GroupPartition, Position> latest = new ConcurrentHashMap<>();
     private final Queue<Start> starts = new ConcurrentLinkedQueue<>();
@@ -52,7 +52,7 @@ public final class PositionTracker implements AutoCloseable {
     private record Start(OffsetReset reset, @Nullable Position before) {}
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task reports its own failures
-    public PositionTracker(PositionTable table, LostRecords losses, InstantSource clock) {
+    public PositionTracker(PositionTable table, LostRecordsReporter losses, InstantSource clock) {
         this.table = table;
         this.losses = losses;
         this.clock = clock;

@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ListenersTest {
+class ListenerMonitorTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean healthy = true;
     private boolean recovers;
@@ -17,8 +17,8 @@ class ListenersTest {
     private int restarts;
 
     private final InstantSource time = () -> now;
-    private final Listeners listeners = new Listeners(
-            List.of(new Listeners.Listener("payment-service", () -> healthy, this::restart)),
+    private final ListenerMonitor listeners = new ListenerMonitor(
+            List.of(new ListenerMonitor.Listener("payment-service", () -> healthy, this::restart)),
             time.withZone(ZoneOffset.UTC));
 
     private void restart() {

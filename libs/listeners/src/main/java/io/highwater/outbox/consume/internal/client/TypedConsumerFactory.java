@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 
 /// Makes the consumers of typed listeners, for either [GroupProtocol].
-public final class Consumers extends DefaultKafkaConsumerFactory<byte[], byte[]> {
+public final class TypedConsumerFactory extends DefaultKafkaConsumerFactory<byte[], byte[]> {
     private final GroupProtocol protocol;
     private final boolean negotiates;
 
     /// @param negotiates false leaves the settings as they are
-    Consumers(Map<String, Object> settings, GroupProtocol protocol, boolean negotiates) {
+    TypedConsumerFactory(Map<String, Object> settings, GroupProtocol protocol, boolean negotiates) {
         super(settings);
         this.protocol = protocol;
         this.negotiates = negotiates;

@@ -10,7 +10,7 @@ import org.slf4j.MDC;
 ///
 /// @param fields      of the payload, where it has them
 /// @param correlation the key of the correlation id, unless a field has that name
-public record LogKeys(List<String> fields, String correlation) {
+public record MessageMdc(List<String> fields, String correlation) {
     public void during(Envelope envelope, Object payload, Runnable work) {
         var keys = new HashMap<String, String>();
         for (var field : RecordFields.of(payload)) {

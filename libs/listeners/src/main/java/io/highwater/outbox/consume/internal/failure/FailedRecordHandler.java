@@ -11,7 +11,7 @@ import org.springframework.util.backoff.BackOffExecution;
 
 /// Gives each failed record of a batch its next time in the [RetryQueue], or to the recoverer. Spring's own tracker
 /// follows only one record of a partition, and waits on the consumer's thread.
-record DefectHandler(
+record FailedRecordHandler(
         ConsumerAwareRecordRecoverer recoverer,
         Function<RecordFailure.Defect, BackOff> backOffs,
         List<RetryListener> listeners) {

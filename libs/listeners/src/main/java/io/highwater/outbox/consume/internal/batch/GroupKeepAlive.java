@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /// At the [HandlerTimeout] it aborts the handler and stops polling, so one that still hangs loses its partitions.
 ///
 /// Thread-safety: any thread.
-final class GroupMembership {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
+final class GroupKeepAlive {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupKeepAlive.class);
 
     /// Short for a group that waits for its members, long for handlers: nearly all are done before.
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ final class GroupMembership {
     /// Each consumer has a thread of its own.
     private static final ThreadLocal<Watch> WATCH = ThreadLocal.withInitial(Watch::new);
 
-    private GroupMembership() {}
+    private GroupKeepAlive() {}
 
     /// Runs `work`, which must not use the consumer. To be called by the consumer's thread.
     static void keepDuring(Runnable work, Consumer<?, ?> consumer, HandlerTimeout timeout) {

@@ -23,7 +23,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /// The client knows its lag as long as it reads. During an outage it does not, so the ends of the logs are asked for.
 ///
 /// Thread-safety: written by the consumer's thread, read by any thread.
-public final class ConsumerLag {
+public final class ConsumerLagMetrics {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private volatile Map<TopicPartition, Long> behindInOutage = Map.of();

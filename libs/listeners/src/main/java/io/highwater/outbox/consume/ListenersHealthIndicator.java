@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.consume.internal.failure.OtherServers;
+import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.outage.OutageLog;
@@ -16,11 +16,11 @@ import org.springframework.boot.health.contributor.Status;
 /// status as it is. Not part of readiness.
 ///
 /// @param outages of what the listeners need
-record ListenersHealth(
+record ListenersHealthIndicator(
         Subscriptions subscriptions,
         HandlerTimeout timeout,
         List<OutageLog> outages,
-        OtherServers otherServers,
+        DependencyOutages otherServers,
         RetryQueues retries)
         implements HealthIndicator {
     private static final Status WAITING = new Status("WAITING");

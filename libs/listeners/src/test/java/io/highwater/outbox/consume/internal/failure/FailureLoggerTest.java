@@ -11,11 +11,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @ExtendWith(OutputCaptureExtension.class)
-class FailureLogTest {
+class FailureLoggerTest {
     /// Most patterns print no key-value pairs, and most lines have no stack trace.
     @Test
     void eachAttemptHasItsReasonInItsMessage(CapturedOutput output) {
-        var log = new FailureLog(new OutageLog("the database"), new SimpleMeterRegistry());
+        var log = new FailureLogger(new OutageLog("the database"), new SimpleMeterRegistry());
 
         log.failedDelivery(new ConsumerRecord<>("notes", 0, 1, "", ""), new IllegalStateException("no reader"), 1);
         log.failedDelivery(new ConsumerRecord<>("notes", 0, 2, "", ""), new IllegalStateException("no book"), 1);

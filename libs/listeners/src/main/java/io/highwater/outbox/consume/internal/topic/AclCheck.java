@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.topic;
 
-import io.highwater.outbox.consume.internal.failure.DeadLetters;
+import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /// refused says so in the middle of its work, and again and again.
 ///
 /// @param topics those that it reads. It writes only their dead letters: the relay writes what is in its outbox
-public record Acls(List<String> topics, List<String> groups) {
+public record AclCheck(List<String> topics, List<String> groups) {
 
-    public static Acls of(List<? extends MessageListenerContainer> containers) {
-        return new Acls(
+    public static AclCheck of(List<? extends MessageListenerContainer> containers) {
+        return new AclCheck(
                 containers.stream()
                         .flatMap(container -> Stream.ofNullable(
                                 container.getContainerProperties().getTopics()))
@@ -35,7 +35,7 @@ public record Acls(List<String> topics, List<String> groups) {
     /// The topics that are read, and their dead letter topics.
     public List<String> usedTopics() {
         return topics.stream()
-                .flatMap(topic -> Stream.of(topic, topic + DeadLetters.SUFFIX))
+                .flatMap(topic -> Stream.of(topic, topic + DeadLetterRecoverer.SUFFIX))
                 .distinct()
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.consume.internal.position.LostRecords;
+import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /// Names for a day the records that listeners have missed. Its status stays up: they go on, and a monitor that waits
 /// for all components would otherwise wait for that day.
-record LostRecordsHealth(LostRecords losses) implements HealthIndicator {
+record LostRecordsHealthIndicator(LostRecordsReporter losses) implements HealthIndicator {
     @Override
     public Health health() {
         var recent = losses.recent();
@@ -14,7 +14,7 @@ record LostRecordsHealth(LostRecords losses) implements HealthIndicator {
                 ? Health.up().build()
                 : Health.up()
                         .withDetail("losses", recent)
-                        .withDetail("remedy", LostRecords.REMEDY)
+                        .withDetail("remedy", LostRecordsReporter.REMEDY)
                         .build();
     }
 }

@@ -33,8 +33,8 @@ import org.slf4j.event.Level;
 /// may use them. Logs why it waits: no broker answers, a refused login, a missing ACL.
 ///
 /// Thread-safety: none.
-public final class BrokerTopics {
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerTopics.class);
+public final class TopicProvisioner {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicProvisioner.class);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -43,19 +43,19 @@ public final class BrokerTopics {
 
     private final String cluster;
     private final Map<String, Object> adminSettings;
-    private final NeededTopics needed;
-    private final Acls acls;
+    private final RequiredTopics needed;
+    private final AclCheck acls;
     private final OutageLog outages;
     private final MeterRegistry meters;
     private int timeouts;
 
     /// @param cluster its address, for the log
     /// @param meters  counts in `highwater.topics.recreated` the topics that had vanished
-    public BrokerTopics(
+    public TopicProvisioner(
             String cluster,
             Map<String, Object> adminSettings,
-            NeededTopics needed,
-            Acls acls,
+            RequiredTopics needed,
+            AclCheck acls,
             OutageLog outages,
             MeterRegistry meters) {
         this.cluster = cluster;
@@ -152,7 +152,7 @@ public final class BrokerTopics {
             if (settings.get(TopicConfig.RETENTION_MS_CONFIG).source()
                     != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
                 level = Level.WARN;
-                var forGood = new ConfigEntry(TopicConfig.RETENTION_MS_CONFIG, NeededTopics.FOR_GOOD);
+                var forGood = new ConfigEntry(TopicConfig.RETENTION_MS_CONFIG, RequiredTopics.FOR_GOOD);
                 admin.incrementalAlterConfigs(
                                 Map.of(topic, List.of(new AlterConfigOp(forGood, AlterConfigOp.OpType.SET))))
                         .all()

@@ -18,7 +18,7 @@ import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 /// would double the commits of a busy consumer, and misses a marker that comes with a later poll.
 ///
 /// Thread-safety: each consumer's own thread publishes its events.
-public final class IdlePositions implements ApplicationEventPublisher {
+public final class IdleOffsetCommitter implements ApplicationEventPublisher {
     /// The former owner of a partition may finish a slow batch later, and commit an older offset.
     private static final Duration REPEAT_PERIOD = Duration.ofSeconds(30);
 
@@ -26,7 +26,7 @@ public final class IdlePositions implements ApplicationEventPublisher {
     private final BatchListener batches;
     private final Map<String, Commit> committed = new ConcurrentHashMap<>();
 
-    private IdlePositions(@Nullable ApplicationEventPublisher application, BatchListener batches) {
+    private IdleOffsetCommitter(@Nullable ApplicationEventPublisher application, BatchListener batches) {
         this.batches = batches;
         this.application = application;
     }
@@ -38,7 +38,8 @@ public final class IdlePositions implements ApplicationEventPublisher {
         var properties = container.getContainerProperties();
         properties.setPollTimeout(commitPeriod.toMillis());
         properties.setIdleEventInterval(commitPeriod.multipliedBy(2).toMillis());
-        container.setApplicationEventPublisher(new IdlePositions(container.getApplicationEventPublisher(), batches));
+        container.setApplicationEventPublisher(
+                new IdleOffsetCommitter(container.getApplicationEventPublisher(), batches));
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.springframework.messaging.support.MessageHeaderAccessor;
 /// application's own.
 ///
 /// @param usual the application's way to call the methods of listeners
-record ListenerArguments(MessageHandlerMethodFactory usual) implements MessageHandlerMethodFactory {
+record ListenerArgumentResolver(MessageHandlerMethodFactory usual) implements MessageHandlerMethodFactory {
     private static final KafkaHeaderMapper HEADERS = new JsonKafkaHeaderMapper();
 
     /// What spring-kafka has made of a record, with the decoded payload and, for the moment, its headers unmapped.
@@ -42,8 +42,8 @@ record ListenerArguments(MessageHandlerMethodFactory usual) implements MessageHa
     public InvocableHandlerMethod createInvocableHandlerMethod(Object bean, Method method) {
         var handler = usual.createInvocableHandlerMethod(bean, method);
         var parameters = List.of(handler.getMethodParameters());
-        var takesHeaders = parameters.stream().anyMatch(ListenerArguments::isForHeaders);
-        var takesKeyAsBytes = parameters.stream().anyMatch(ListenerArguments::isKeyAsBytes);
+        var takesHeaders = parameters.stream().anyMatch(ListenerArgumentResolver::isForHeaders);
+        var takesKeyAsBytes = parameters.stream().anyMatch(ListenerArgumentResolver::isKeyAsBytes);
         return new InvocableHandlerMethod(handler) {
             @Override
             public @Nullable Object invoke(Message<?> message, @Nullable Object... provided) throws Exception {

@@ -21,20 +21,21 @@ import org.springframework.util.StringUtils;
 
 /// Finds listeners of one group that read the same topic. Kafka gives each partition to only one of them, and that one
 /// skips the messages that are meant for the other.
-final class SharedGroups {
-    private static final Logger LOG = LoggerFactory.getLogger(SharedGroups.class);
+final class SharedGroupCheck {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.outbox.consume.SharedGroups");
 
     private final Map<MessageListenerContainer, Routes> typed;
     private final List<? extends MessageListenerContainer> starting;
     private final boolean hasSeveralClusters;
 
     /// @param factories the application's
-    SharedGroups(
+    SharedGroupCheck(
             MessageListenerContainerFactory factory, Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories) {
         this.typed = factory.typedContainers();
         this.starting = factory.waitingForTopics();
         this.hasSeveralClusters = Stream.concat(factories, Stream.of(factory))
-                        .flatMap(SharedGroups::clusterOf)
+                        .flatMap(SharedGroupCheck::clusterOf)
                         .distinct()
                         .count()
                 > 1;

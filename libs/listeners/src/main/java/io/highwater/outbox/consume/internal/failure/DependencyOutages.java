@@ -21,7 +21,7 @@ import org.springframework.transaction.CannotCreateTransactionException;
 /// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
 ///
 /// Thread-safety: [#down] and [#up] by the consumer's own thread; the rest by any.
-public final class OtherServers {
+public final class DependencyOutages {
     /// SQLSTATE of a connection that was not made: no server, rejected, too many clients, starting or stopping.
     private static final Set<String> NO_CONNECTION = Set.of("08001", "08004", "53300", "57P03");
 
@@ -32,7 +32,7 @@ public final class OtherServers {
     /// For each consumer, because the success of one says nothing about the server that another needs.
     private final Map<Thread, OutageLog> outages = new ConcurrentHashMap<>();
 
-    public OtherServers(boolean areWaitedFor) {
+    public DependencyOutages(boolean areWaitedFor) {
         this.areWaitedFor = areWaitedFor;
     }
 
@@ -40,8 +40,8 @@ public final class OtherServers {
     public boolean explain(RuntimeException thrown) {
         return areWaitedFor
                 && Failure.of(thrown) == Failure.INFRASTRUCTURE
-                && (Causes.causes(thrown).anyMatch(OtherServers::hadNoConnection)
-                        || Causes.causes(thrown).noneMatch(OtherServers::mayBelongToTheMessage));
+                && (Causes.causes(thrown).anyMatch(DependencyOutages::hadNoConnection)
+                        || Causes.causes(thrown).noneMatch(DependencyOutages::mayBelongToTheMessage));
     }
 
     public void down(String group, RuntimeException thrown) {

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
 /// Tells of each [Loss]: in the log, in the counter `highwater.consumer.lost.offsets`, and for a day in health.
 ///
 /// Thread-safety: any thread.
-public final class LostRecords {
+public final class LostRecordsReporter {
     public static final String REMEDY =
             "Have the sender repeat its messages. The relay's action resnapshot repeats those that"
                     + " an outbox still keeps, and the inbox passes over those that were handled";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LostRecords.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LostRecordsReporter.class);
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
     private static final int MAX_SHOWN = 100;
 
@@ -27,7 +27,7 @@ public final class LostRecords {
     private final InstantSource clock;
     private final SequencedMap<String, Instant> recent = new LinkedHashMap<>();
 
-    public LostRecords(MeterRegistry meters, InstantSource clock) {
+    public LostRecordsReporter(MeterRegistry meters, InstantSource clock) {
         this.meters = meters;
         this.clock = clock;
     }

@@ -15,14 +15,16 @@ import org.springframework.kafka.listener.ListenerExecutionFailedException;
 /// Moves records to `<topic>-dlt`, with their bytes and headers as they were and the cause beside them
 /// (`kafka_dlt-*`). Where the cause makes a record too large for the topic, a reference to it is stored: the
 /// headers alone.
-public final class DeadLetters extends DeadLetterPublishingRecoverer {
+public final class DeadLetterRecoverer extends DeadLetterPublishingRecoverer {
     public static final String SUFFIX = "-dlt";
 
     /// A longer header of a record that is too large may be what makes it so.
     private static final int MAX_REFERENCE_HEADER_BYTES = 1_000;
 
-    public DeadLetters(KafkaOperations<?, ?> template) {
-        super(template, (record, cause) -> new TopicPartition(record.topic() + DeadLetters.SUFFIX, record.partition()));
+    public DeadLetterRecoverer(KafkaOperations<?, ?> template) {
+        super(
+                template,
+                (record, cause) -> new TopicPartition(record.topic() + DeadLetterRecoverer.SUFFIX, record.partition()));
         excludeHeader(HeadersToAdd.EX_STACKTRACE);
         // Spring asks through the consumer, where each request waits behind a fetch.
         setVerifyPartition(false);

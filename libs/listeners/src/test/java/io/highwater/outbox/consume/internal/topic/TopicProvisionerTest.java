@@ -11,12 +11,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class BrokerTopicsTest {
-    private final BrokerTopics topics = new BrokerTopics(
+class TopicProvisionerTest {
+    private final TopicProvisioner topics = new TopicProvisioner(
             "broker.invalid:9092",
             Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, "broker.invalid:9092"),
-            new NeededTopics(List.of(new NewTopic("orders_events", 1, (short) 1)), List.of()),
-            new Acls(List.of("orders_events"), List.of("orders")),
+            new RequiredTopics(List.of(new NewTopic("orders_events", 1, (short) 1)), List.of()),
+            new AclCheck(List.of("orders_events"), List.of("orders")),
             new OutageLog("the broker"),
             new SimpleMeterRegistry());
 

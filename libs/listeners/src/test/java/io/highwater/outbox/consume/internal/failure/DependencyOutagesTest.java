@@ -19,8 +19,8 @@ import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 
-class OtherServersTest {
-    private final OtherServers servers = new OtherServers(true);
+class DependencyOutagesTest {
+    private final DependencyOutages servers = new DependencyOutages(true);
 
     static Stream<Exception> outages() {
         return Stream.of(
@@ -51,7 +51,8 @@ class OtherServersTest {
     @MethodSource("outages")
     void aServerThatIsAwayIsWaitedForUnlessThatIsSwitchedOff(Exception cause) {
         assertThat(servers.explain(new RuntimeException(cause))).isTrue();
-        assertThat(new OtherServers(false).explain(new RuntimeException(cause))).isFalse();
+        assertThat(new DependencyOutages(false).explain(new RuntimeException(cause)))
+                .isFalse();
     }
 
     @ParameterizedTest

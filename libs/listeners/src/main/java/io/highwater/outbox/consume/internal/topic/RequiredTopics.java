@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.topic;
 
-import io.highwater.outbox.consume.internal.failure.DeadLetters;
+import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,22 +14,22 @@ import org.apache.kafka.common.config.TopicConfig;
 ///
 /// @param topics       each with the settings that it is created with
 /// @param keptForGood  dead letter topics that get an unlimited retention even if they exist
-public record NeededTopics(Collection<NewTopic> topics, List<String> keptForGood) {
+public record RequiredTopics(Collection<NewTopic> topics, List<String> keptForGood) {
     /// As a retention: a dead letter waits for an operator, however long that takes.
     static final String FOR_GOOD = "-1";
 
     /// @param declared the application's beans; they have precedence over `defaults`
-    public static NeededTopics of(
-            Acls acls, Stream<NewTopic> declared, Function<String, NewTopic> defaults, boolean keepDeadLetters) {
+    public static RequiredTopics of(
+            AclCheck acls, Stream<NewTopic> declared, Function<String, NewTopic> defaults, boolean keepDeadLetters) {
         var byName = new LinkedHashMap<String, NewTopic>();
         declared.forEach(topic -> byName.put(topic.name(), topic));
         acls.topics().forEach(topic -> byName.computeIfAbsent(topic, defaults));
         var deadLetters = acls.topics().stream()
-                .map(topic -> topic + DeadLetters.SUFFIX)
+                .map(topic -> topic + DeadLetterRecoverer.SUFFIX)
                 .distinct()
                 .toList();
         deadLetters.forEach(topic -> byName.computeIfAbsent(
                 topic, name -> defaults.apply(name).configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, FOR_GOOD))));
-        return new NeededTopics(byName.values(), keepDeadLetters ? deadLetters : List.of());
+        return new RequiredTopics(byName.values(), keepDeadLetters ? deadLetters : List.of());
     }
 }

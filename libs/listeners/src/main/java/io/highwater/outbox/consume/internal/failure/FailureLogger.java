@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.RetryListener;
 
 /// Tells the person on call what the error handler decided.
-public final class FailureLog implements RetryListener {
-    private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
+public final class FailureLogger implements RetryListener {
+    private static final Logger LOG = LoggerFactory.getLogger(FailureLogger.class);
 
     /// A broken handler fails hundreds of times a second.
     private static final Duration BETWEEN_STACK_TRACES = Duration.ofSeconds(1);
@@ -30,7 +30,7 @@ public final class FailureLog implements RetryListener {
     private final Map<Class<?>, Long> lastStackTraceNs = new ConcurrentHashMap<>();
 
     /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
-    public FailureLog(OutageLog outages, MeterRegistry meters) {
+    public FailureLogger(OutageLog outages, MeterRegistry meters) {
         this.outages = outages;
         this.meters = meters;
     }
@@ -41,7 +41,7 @@ public final class FailureLog implements RetryListener {
             return;
         }
         if (causes(thrown).anyMatch(RecordFailure.OutageElsewhere.class::isInstance)) {
-            return; // OtherServers has logged it.
+            return; // DependencyOutages has logged it.
         }
         if (isOutage(thrown)) {
             outages.down(reason(causeOf(thrown)));
@@ -69,7 +69,7 @@ public final class FailureLog implements RetryListener {
                 .log(
                         "moved a message to {}{}: {} failed with {}",
                         message.topic(),
-                        DeadLetters.SUFFIX,
+                        DeadLetterRecoverer.SUFFIX,
                         RecordFailure.position(message),
                         reason(causeOf(thrown)));
     }
@@ -83,7 +83,7 @@ public final class FailureLog implements RetryListener {
                         "could not write {} to {}{}, will try again: {}",
                         RecordFailure.position(message),
                         message.topic(),
-                        DeadLetters.SUFFIX,
+                        DeadLetterRecoverer.SUFFIX,
                         reason(failure));
     }
 

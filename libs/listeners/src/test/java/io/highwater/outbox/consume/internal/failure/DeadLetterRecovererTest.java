@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.kafka.core.KafkaTemplate;
 
-class DeadLettersTest {
+class DeadLetterRecovererTest {
     /// The consumer's request would wait behind its fetch, for `fetch.max.wait.ms`.
     @ParameterizedTest
     @CsvSource({"0, 0", "5,"})
@@ -33,7 +33,7 @@ class DeadLettersTest {
             }
         };
 
-        new DeadLetters(template)
+        new DeadLetterRecoverer(template)
                 .accept(
                         new ConsumerRecord<>("notes", original, 7, "key", "value"),
                         consumer,

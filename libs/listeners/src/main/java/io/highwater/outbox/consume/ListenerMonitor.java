@@ -17,8 +17,9 @@ import org.springframework.core.NestedExceptionUtils;
 /// a handler ends its thread for good). It is reported, and started again, each time after a longer wait.
 ///
 /// Thread-safety: [#startStopped] by one thread; [#stopped] by any.
-final class Listeners {
-    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+final class ListenerMonitor {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.outbox.consume.Listeners");
 
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
@@ -26,7 +27,7 @@ final class Listeners {
     private final List<Watched> watched;
     private final Clock clock;
 
-    Listeners(List<Listener> listeners, Clock clock) {
+    ListenerMonitor(List<Listener> listeners, Clock clock) {
         this.watched = listeners.stream().map(Watched::new).toList();
         this.clock = clock;
     }
