@@ -21,7 +21,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public class BrowserGuardAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "browserGuard")
-    BrowserGuard browserGuard(Environment environment, List<OwnHost> ownHosts) {
+    CrossSiteRequestFilter browserGuard(Environment environment, List<OwnHost> ownHosts) {
         var settings = RestSettings.of(environment);
         var hosts = new HashSet<>(settings.hosts());
         // The names of a gateway are not known here unless the settings list them.
@@ -31,7 +31,7 @@ public class BrowserGuardAutoConfiguration {
         // Under this name its container is found by the others.
         hosts.add(environment.getProperty("spring.application.name", "localhost"));
         ownHosts.forEach(own -> hosts.add(own.name()));
-        return new BrowserGuard(new BrowserRules(hosts, Set.copyOf(settings.origins())));
+        return new CrossSiteRequestFilter(new BrowserRules(hosts, Set.copyOf(settings.origins())));
     }
 
     static final class WithoutTokens implements Condition {

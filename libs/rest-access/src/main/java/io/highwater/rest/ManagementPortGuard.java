@@ -8,10 +8,10 @@ import org.springframework.context.annotation.Bean;
 
 /// A `management.server.port` of its own has none of the service's filters, and the relay's actions are there.
 @ManagementContextConfiguration(value = ManagementContextType.CHILD, proxyBeanMethods = false)
-@ConditionalOnBean(BrowserGuard.class)
+@ConditionalOnBean(CrossSiteRequestFilter.class)
 class ManagementPortGuard {
     @Bean
-    FilterRegistrationBean<BrowserGuard> browserGuardRegistration(BrowserGuard guard) {
+    FilterRegistrationBean<CrossSiteRequestFilter> browserGuardRegistration(CrossSiteRequestFilter guard) {
         return new FilterRegistrationBean<>(guard);
     }
 }

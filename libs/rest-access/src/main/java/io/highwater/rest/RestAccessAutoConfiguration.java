@@ -31,7 +31,7 @@ public class RestAccessAutoConfiguration {
 
     @Bean
     SecurityFilterChain routes(HttpSecurity http, RestSettings settings) {
-        var refusals = new Refusals();
+        var refusals = new AccessProblemHandler();
         return http.authorizeHttpRequests(routes -> {
                     // The request that led to them was checked.
                     routes.dispatcherTypeMatchers(DispatcherType.ERROR, DispatcherType.ASYNC)

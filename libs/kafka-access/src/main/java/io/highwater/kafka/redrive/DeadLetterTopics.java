@@ -46,7 +46,7 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
                 scan.wholeOf(origins.stream().map(origin -> origin + SUFFIX).toList());
         var notedAtMs = new HashMap<String, Long>();
         var unreadNotes = scan.read(scan.wholeOf(List.of(AUDIT)), note -> {
-            Place.of(note)
+            DeadLetterPosition.of(note)
                     .filter(place -> place.isAmong(letters))
                     .ifPresent(place -> notedAtMs.merge(place.toString(), note.timestamp(), Math::max));
             return true;
@@ -70,7 +70,7 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
         var topics = new HashSet<String>();
         var unread = scan.read(notes, note -> {
             boolean isOld = note.timestamp() < before.toEpochMilli();
-            Place.of(note).filter(place -> isOld).ifPresent(place -> {
+            DeadLetterPosition.of(note).filter(place -> isOld).ifPresent(place -> {
                 notedAtMs.merge(place.toString(), note.timestamp(), Math::max);
                 topics.add(place.partition().topic());
             });
@@ -86,7 +86,9 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
                 scan,
                 notes,
                 note -> note.timestamp() < before.toEpochMilli()
-                        && Place.of(note).filter(place -> place.isAmong(left)).isEmpty());
+                        && DeadLetterPosition.of(note)
+                                .filter(place -> place.isAmong(left))
+                                .isEmpty());
     }
 
     /// A note from before the letter is about the one that had its place before the topic was deleted.

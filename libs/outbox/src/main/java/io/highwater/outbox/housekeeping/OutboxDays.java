@@ -26,7 +26,7 @@ public final class OutboxDays {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxDays.class);
     private static final int DAYS_AHEAD = 3;
     private static final String OUTBOX = "outbox_event";
-    private static final Duration LOCK_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
     /// A lock id of our own ("outb" in ASCII). The other half of the key is the table.
     private static final int LOCK = 0x6f757462;
@@ -35,26 +35,26 @@ public final class OutboxDays {
     private final Tables tables;
     private final Catalog catalog;
     private final TransactionOperations transactions;
-    private final Duration lockPatience;
+    private final Duration lockTimeout;
 
     public OutboxDays(JdbcClient jdbc, TransactionOperations transactions) {
-        this(jdbc, transactions, LOCK_PATIENCE);
+        this(jdbc, transactions, LOCK_TIMEOUT);
     }
 
     public OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions) {
-        this(jdbc, tables, transactions, LOCK_PATIENCE);
+        this(jdbc, tables, transactions, LOCK_TIMEOUT);
     }
 
-    OutboxDays(JdbcClient jdbc, TransactionOperations transactions, Duration lockPatience) {
-        this(jdbc, Tables.DEFAULT, transactions, lockPatience);
+    OutboxDays(JdbcClient jdbc, TransactionOperations transactions, Duration lockTimeout) {
+        this(jdbc, Tables.DEFAULT, transactions, lockTimeout);
     }
 
-    private OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Duration lockPatience) {
+    private OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Duration lockTimeout) {
         this.jdbc = jdbc;
         this.tables = tables;
         this.catalog = new Catalog(jdbc, tables);
         this.transactions = transactions;
-        this.lockPatience = lockPatience;
+        this.lockTimeout = lockTimeout;
     }
 
     /// Creates the partitions from `today` on; days that exist are left alone.
@@ -166,7 +166,7 @@ public final class OutboxDays {
     /// A statement that waits for the table, as behind the snapshot of a relay, would make every insert wait
     /// behind it. So would an instance that vanishes while it has the lock.
     private void boundTheWait() {
-        jdbc.sql("SET LOCAL lock_timeout = %s".formatted(lockPatience.toMillis()))
+        jdbc.sql("SET LOCAL lock_timeout = %s".formatted(lockTimeout.toMillis()))
                 .update();
         jdbc.sql("SET LOCAL idle_in_transaction_session_timeout = '30s'").update();
     }

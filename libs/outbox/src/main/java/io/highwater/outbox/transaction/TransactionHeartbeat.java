@@ -41,7 +41,7 @@ public final class TransactionHeartbeat implements AutoCloseable {
     private final Duration timeout;
     private final Duration interval;
     private final boolean allTransactions;
-    private final Map<BaseConnection, Session> sessions = new ConcurrentHashMap<>();
+    private final Map<BaseConnection, HeartbeatSession> sessions = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(THREADS);
 
     /// A heartbeat waits for the statement that runs in its session, and must not hold up the others.
@@ -83,7 +83,7 @@ public final class TransactionHeartbeat implements AutoCloseable {
     }
 
     private void limit(BaseConnection connection) throws SQLException {
-        var session = sessions.computeIfAbsent(connection, it -> new Session(it, timeout, allTransactions));
+        var session = sessions.computeIfAbsent(connection, it -> new HeartbeatSession(it, timeout, allTransactions));
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCompletion(int status) {
@@ -94,7 +94,7 @@ public final class TransactionHeartbeat implements AutoCloseable {
     }
 
     private void beat() {
-        sessions.values().removeIf(Session::isClosed);
+        sessions.values().removeIf(HeartbeatSession::isClosed);
         sessions.values().forEach(session -> session.beatIfOlderThan(interval, beats));
     }
 

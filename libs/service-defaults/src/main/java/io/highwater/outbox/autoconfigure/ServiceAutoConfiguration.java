@@ -32,6 +32,6 @@ public final class ServiceAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     FlywayMigrationStrategy patientMigration(DataSource database, Environment environment) {
-        return new PatientMigration(database, environment.getRequiredProperty("spring.datasource.url"));
+        return new RetryingMigrationStrategy(database, environment.getRequiredProperty("spring.datasource.url"));
     }
 }

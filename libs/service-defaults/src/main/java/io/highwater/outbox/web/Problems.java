@@ -69,7 +69,7 @@ public class Problems extends ResponseEntityExceptionHandler {
     @Override
     protected @Nullable ResponseEntity<Object> handleHttpMessageNotReadable(
             HttpMessageNotReadableException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
-        var flaw = BodyFlaw.of(e);
+        var flaw = UnreadableBody.of(e);
         var body = of(HttpStatus.BAD_REQUEST, flaw.detail(), flaw.violations());
         return handleExceptionInternal(e, body, headers, HttpStatus.BAD_REQUEST, request);
     }
@@ -78,7 +78,7 @@ public class Problems extends ResponseEntityExceptionHandler {
     protected @Nullable ResponseEntity<Object> handleTypeMismatch(
             TypeMismatchException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {
         var field = e instanceof MethodArgumentTypeMismatchException argument ? argument.getName() : "";
-        return refuse(e, new Violation(field, Expected.by(e), e.getValue()), headers, request);
+        return refuse(e, new Violation(field, ExpectedValue.by(e), e.getValue()), headers, request);
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 ///
 /// Thread-safety: written by the consumer's thread, read by any thread.
 public final class ConsumerLagMetrics {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private volatile Map<TopicPartition, Long> behindInOutage = Map.of();
     private volatile @Nullable Consumer<?, ?> paused;
@@ -50,8 +50,8 @@ public final class ConsumerLagMetrics {
     void pausedBefore(List<? extends ConsumerRecord<?, ?>> open, Consumer<?, ?> consumer) {
         paused = consumer;
         try {
-            var behind = new HashMap<>(consumer.endOffsets(consumer.assignment(), PATIENCE));
-            behind.replaceAll((partition, end) -> end - consumer.position(partition, PATIENCE));
+            var behind = new HashMap<>(consumer.endOffsets(consumer.assignment(), TIMEOUT));
+            behind.replaceAll((partition, end) -> end - consumer.position(partition, TIMEOUT));
             open.forEach(record -> behind.merge(
                     new TopicPartition(record.topic(), record.partition()), 1L, (count, one) -> count + one));
             behindInOutage = Map.copyOf(behind);

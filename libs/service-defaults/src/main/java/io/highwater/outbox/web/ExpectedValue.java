@@ -13,12 +13,12 @@ import org.springframework.core.ResolvableType;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
 /// What a value should have been, in the terms of the request.
-final class Expected {
+final class ExpectedValue {
     private static final Set<Class<?>> WHOLE_NUMBERS =
             Set.of(int.class, Integer.class, long.class, Long.class, short.class, Short.class);
     private static final Set<Class<?>> NUMBERS = Set.of(double.class, Double.class, float.class, Float.class);
 
-    private Expected() {}
+    private ExpectedValue() {}
 
     /// By a parameter of a controller's method; `Optional` and collections stand for what they hold.
     static String by(TypeMismatchException e) {

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /// The timeout and the heartbeats of one connection of the driver. See [TransactionHeartbeat].
 ///
 /// Thread-safety: the connection's borrower begins and ends transactions; the rest is for any thread.
-final class Session {
-    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+final class HeartbeatSession {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSession.class);
 
     /// A limit of up to an hour is meant for handlers that hang, and heartbeats would defeat it. A pooler such as
     /// PgBouncer gives the driver a process id of its own, and other clients this session.
@@ -42,7 +42,7 @@ final class Session {
     private volatile Scope scope = Scope.UNKNOWN;
     private volatile long beganNs;
 
-    Session(BaseConnection connection, Duration timeout, boolean allTransactions) {
+    HeartbeatSession(BaseConnection connection, Duration timeout, boolean allTransactions) {
         this.connection = connection;
         this.timeout = timeout;
         this.allTransactions = allTransactions;

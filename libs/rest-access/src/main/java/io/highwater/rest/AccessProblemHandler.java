@@ -18,9 +18,10 @@ import org.springframework.security.web.access.AccessDeniedHandler;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Refuses a request with a problem (RFC 9457) and a challenge (RFC 6750). Nothing of the token is repeated.
-final class Refusals
+final class AccessProblemHandler
         implements AuthenticationEntryPoint, AccessDeniedHandler, ObjectPostProcessor<BearerTokenAuthenticationFilter> {
-    private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.Refusals");
 
     /// By itself the filter would answer an outage of the issuer with a stack trace.
     @Override

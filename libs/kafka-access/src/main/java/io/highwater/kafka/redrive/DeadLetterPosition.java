@@ -11,15 +11,15 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /// Where a dead letter lies. Its text is that of [DeadLetter#place], and the key of a note.
-record Place(TopicPartition partition, long offset) {
+record DeadLetterPosition(TopicPartition partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([-.\\w]{1,245}-dlt)-(\\d{1,9})@(\\d{1,18})");
 
     /// Empty for a record that is no note.
-    static Optional<Place> of(ConsumerRecord<byte[], byte[]> note) {
+    static Optional<DeadLetterPosition> of(ConsumerRecord<byte[], byte[]> note) {
         return Optional.ofNullable(note.key())
                 .map(key -> TEXT.matcher(new String(key, UTF_8)))
                 .filter(Matcher::matches)
-                .map(found -> new Place(
+                .map(found -> new DeadLetterPosition(
                         new TopicPartition(found.group(1), Integer.parseInt(found.group(2))),
                         Long.parseLong(found.group(3))));
     }

@@ -13,7 +13,7 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /// Migrates as soon as the database answers, and says once that it waits for it.
-final class PatientMigration implements FlywayMigrationStrategy {
+final class RetryingMigrationStrategy implements FlywayMigrationStrategy {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /// On a busy machine a process that starts needs longer for its first connection than a request may wait.
@@ -23,7 +23,7 @@ final class PatientMigration implements FlywayMigrationStrategy {
     private final OutageLog outages;
     private int timeouts;
 
-    PatientMigration(DataSource database, String url) {
+    RetryingMigrationStrategy(DataSource database, String url) {
         this.database = database;
         this.outages = new OutageLog(url);
     }

@@ -19,8 +19,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Answers 403 to what the [BrowserRules] refuse.
-final class BrowserGuard extends OncePerRequestFilter implements Ordered {
-    private static final Logger LOG = LoggerFactory.getLogger(BrowserGuard.class);
+final class CrossSiteRequestFilter extends OncePerRequestFilter implements Ordered {
+    /// Applications set the level under this name.
+    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.BrowserGuard");
 
     /// Probes and Prometheus use any name, and would not show the reason of a refusal.
     private static final Pattern MONITORING = Pattern.compile("/actuator/(prometheus|health(/[a-zA-Z]+)?)");
@@ -30,7 +31,7 @@ final class BrowserGuard extends OncePerRequestFilter implements Ordered {
     private final BrowserRules rules;
     private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
 
-    BrowserGuard(BrowserRules rules) {
+    CrossSiteRequestFilter(BrowserRules rules) {
         this.rules = rules;
     }
 

@@ -16,16 +16,16 @@ import tools.jackson.databind.exc.UnrecognizedPropertyException;
 /// Why a body could not be read.
 ///
 /// @param violations the field at fault; none when it is the body as a whole
-record BodyFlaw(String detail, List<Violation> violations) {
-    static BodyFlaw of(HttpMessageNotReadableException e) {
+record UnreadableBody(String detail, List<Violation> violations) {
+    static UnreadableBody of(HttpMessageNotReadableException e) {
         return switch (e.getCause()) {
             case UnrecognizedPropertyException unknown ->
                 inField(unknown, "is not known; known are " + listed(unknown.getKnownPropertyIds()));
             case MismatchedInputException mismatch ->
                 inField(
                         mismatch,
-                        mismatch.getTargetType() == null ? "is malformed" : Expected.by(mismatch.getTargetType()));
-            case InputCoercionException tooLarge -> inField(tooLarge, Expected.by(tooLarge.getTargetType()));
+                        mismatch.getTargetType() == null ? "is malformed" : ExpectedValue.by(mismatch.getTargetType()));
+            case InputCoercionException tooLarge -> inField(tooLarge, ExpectedValue.by(tooLarge.getTargetType()));
             case StreamConstraintsException _ -> whole("The body is too large or too deeply nested");
             case StreamReadException twice
             when String.valueOf(twice.getOriginalMessage()).startsWith("Duplicate") ->
@@ -36,11 +36,11 @@ record BodyFlaw(String detail, List<Violation> violations) {
         };
     }
 
-    private static BodyFlaw inField(JacksonException e, String reason) {
+    private static UnreadableBody inField(JacksonException e, String reason) {
         var field = pathOf(e);
         return field.isEmpty()
                 ? whole("The body " + reason)
-                : new BodyFlaw(field + " " + reason, List.of(new Violation(field, reason, valueOf(e))));
+                : new UnreadableBody(field + " " + reason, List.of(new Violation(field, reason, valueOf(e))));
     }
 
     /// As far as Jackson kept it.
@@ -48,8 +48,8 @@ record BodyFlaw(String detail, List<Violation> violations) {
         return e instanceof InvalidFormatException malformed ? malformed.getValue() : null;
     }
 
-    private static BodyFlaw whole(String detail) {
-        return new BodyFlaw(detail, List.of());
+    private static UnreadableBody whole(String detail) {
+        return new UnreadableBody(detail, List.of());
     }
 
     private static String position(StreamReadException e) {
