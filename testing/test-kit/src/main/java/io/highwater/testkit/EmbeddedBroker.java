@@ -150,7 +150,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     /// Topics, records and consumer groups stay, so that the application's clients are not disturbed.
     public void reset() {
         faults.heal();
-        awaitRelays(Patience.DEFAULT);
+        awaitRelays(ConditionPoller.DEFAULT);
         running().forgetRecords();
     }
 

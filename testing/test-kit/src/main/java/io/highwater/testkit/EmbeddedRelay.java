@@ -20,11 +20,11 @@ public final class EmbeddedRelay implements AutoCloseable {
     }
 
     void awaitStart() {
-        if (!Patience.until(START_TIMEOUT, () -> relay.isStreaming() && relay.pendingRows() == 0)) {
+        if (!ConditionPoller.until(START_TIMEOUT, () -> relay.isStreaming() && relay.pendingRows() == 0)) {
             var status = relay.status();
             close();
             throw new IllegalStateException(
-                    "The relay did not start within %s: %s".formatted(Patience.text(START_TIMEOUT), status));
+                    "The relay did not start within %s: %s".formatted(ConditionPoller.text(START_TIMEOUT), status));
         }
     }
 
@@ -32,9 +32,9 @@ public final class EmbeddedRelay implements AutoCloseable {
     ///
     /// @throws AssertionError after the timeout
     public void awaitRelayed(Duration timeout) {
-        if (!Patience.until(timeout, () -> relay.pendingRows() == 0)) {
+        if (!ConditionPoller.until(timeout, () -> relay.pendingRows() == 0)) {
             throw new AssertionError("%s rows of the outbox were not relayed within %s. Relay: %s"
-                    .formatted(relay.pendingRows(), Patience.text(timeout), relay.status()));
+                    .formatted(relay.pendingRows(), ConditionPoller.text(timeout), relay.status()));
         }
     }
 

@@ -20,9 +20,9 @@ public final class Fault {
     ///
     /// @throws AssertionError after 30 s
     public void awaitHits(int count) {
-        if (!Patience.until(Patience.DEFAULT, () -> hits() >= count)) {
-            throw new AssertionError(
-                    "Expected %s hits within %s: %s".formatted(count, Patience.text(Patience.DEFAULT), this));
+        if (!ConditionPoller.until(ConditionPoller.DEFAULT, () -> hits() >= count)) {
+            throw new AssertionError("Expected %s hits within %s: %s"
+                    .formatted(count, ConditionPoller.text(ConditionPoller.DEFAULT), this));
         }
     }
 

@@ -25,7 +25,7 @@ public final class Published {
     private final Duration timeout;
 
     Published(EmbeddedBroker broker, String topic) {
-        this(broker, topic, _ -> true, "in topic '%s'".formatted(topic), Patience.DEFAULT);
+        this(broker, topic, _ -> true, "in topic '%s'".formatted(topic), ConditionPoller.DEFAULT);
     }
 
     private Published(
@@ -153,8 +153,8 @@ public final class Published {
     }
 
     private List<PublishedRecord> awaitAtLeast(int count, String expectation) {
-        if (!Patience.until(timeout, () -> records().size() >= count)) {
-            throw failure(expectation, "found %s within %s".formatted(records().size(), Patience.text(timeout)));
+        if (!ConditionPoller.until(timeout, () -> records().size() >= count)) {
+            throw failure(expectation, "found %s within %s".formatted(records().size(), ConditionPoller.text(timeout)));
         }
         return records();
     }

@@ -22,7 +22,7 @@ public final class ApacheKafka implements AutoCloseable {
     private static final int PORTS_PER_NODE = 3;
 
     /// Three nodes start at once on a machine that may be busy with others.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<ApacheKafkaNode> nodes;
 
@@ -85,7 +85,7 @@ public final class ApacheKafka implements AutoCloseable {
             node.launch();
         }
         for (ApacheKafkaNode node : nodes) {
-            node.awaitAnswer(PATIENCE);
+            node.awaitAnswer(TIMEOUT);
         }
     }
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; the owner of the cluster uses it.
 public final class ApacheKafkaNode {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(100);
     /// A TLS handshake may take seconds on a machine that is busy otherwise; with less, asking again never ends.
     private static final int ANSWER_WITHIN_MS = 15_000;
@@ -89,7 +89,7 @@ public final class ApacheKafkaNode {
     /// Starts it and returns when it answers as a member of its cluster; that needs a majority of the nodes.
     public void start() throws IOException, InterruptedException {
         launch();
-        awaitAnswer(PATIENCE);
+        awaitAnswer(TIMEOUT);
     }
 
     /// kill -9.
@@ -149,8 +149,8 @@ public final class ApacheKafkaNode {
         }
     }
 
-    void awaitAnswer(Duration patience) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    void awaitAnswer(Duration timeout) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!answers()) {
             if (!isRunning()) {
                 throw new IOException("node %s ended with exit code %s; its log is %s:%n%s"
@@ -158,7 +158,7 @@ public final class ApacheKafkaNode {
             }
             if (System.nanoTime() > deadline) {
                 throw new IOException("node %s did not answer at %s within %s s; its log is %s"
-                        .formatted(id, address(), patience.toSeconds(), log()));
+                        .formatted(id, address(), timeout.toSeconds(), log()));
             }
             TimeUnit.NANOSECONDS.sleep(BETWEEN_QUESTIONS.toNanos());
         }
@@ -175,7 +175,7 @@ public final class ApacheKafkaNode {
             return;
         }
         try {
-            if (!process.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {

@@ -7,13 +7,13 @@ import java.net.Socket;
 
 /// Whether a process listens on a port of this machine.
 final class PortProbe {
-    private static final int PATIENCE_MS = 500;
+    private static final int TIMEOUT_MS = 500;
 
     private PortProbe() {}
 
     static boolean isOpen(int port) {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MS);
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
             return true;
         } catch (IOException e) {
             return false;

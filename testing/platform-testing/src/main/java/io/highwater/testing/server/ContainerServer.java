@@ -16,7 +16,7 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
 /// A server in a container. Its port is chosen here and not by the engine, which would choose another one at every
 /// start.
 final class ContainerServer implements TestServer {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ATTEMPTS = 3;
     private static final int STOP_LIMIT_S = 10;
 
@@ -34,7 +34,7 @@ final class ContainerServer implements TestServer {
     /// @param ready     passes as soon as it answers, at each start
     static TestServer start(int innerPort, WaitStrategy ready, Supply container) {
         for (int attempt = 1; ; attempt++) {
-            var server = new ContainerServer(container.get(), ready.withStartupTimeout(PATIENCE), ReservedPorts.take());
+            var server = new ContainerServer(container.get(), ready.withStartupTimeout(TIMEOUT), ReservedPorts.take());
             try {
                 server.launch(innerPort);
                 return server;

@@ -80,7 +80,7 @@ public final class Engine {
             return "";
         }
         try {
-            var pull = client.pullImageCmd(name).exec(new Pull());
+            var pull = client.pullImageCmd(name).exec(new PullCallback());
             boolean ended = pull.awaitCompletion(PULL_LIMIT_S, TimeUnit.SECONDS);
             if (has(client, name)) {
                 return "";

@@ -11,7 +11,7 @@ public final class Source {
     private final String kind;
     private final String image;
     private final Function<String, Engine.Offer> engine;
-    private final Wish wish;
+    private final ServerPreference preference;
     private final Consumer<String> output;
 
     /// @param kind         what the server is called in the output
@@ -20,17 +20,23 @@ public final class Source {
     public Source(String kind, String name, String defaultImage) {
         this(
                 kind,
-                Wish.setting("highwater.test.%s.image".formatted(name)).orElse(defaultImage),
+                ServerPreference.setting("highwater.test.%s.image".formatted(name))
+                        .orElse(defaultImage),
                 Engine.ofThisMachine()::offer,
-                Wish.ofThisRun(),
+                ServerPreference.ofThisRun(),
                 System.out::println);
     }
 
-    Source(String kind, String image, Function<String, Engine.Offer> engine, Wish wish, Consumer<String> output) {
+    Source(
+            String kind,
+            String image,
+            Function<String, Engine.Offer> engine,
+            ServerPreference preference,
+            Consumer<String> output) {
         this.kind = kind;
         this.image = image;
         this.engine = engine;
-        this.wish = wish;
+        this.preference = preference;
         this.output = output;
     }
 
@@ -39,7 +45,7 @@ public final class Source {
     /// @param container starts it from the image of that name
     /// @throws IllegalStateException if containers were asked for and cannot be had
     public TestServer start(Function<String, TestServer> container, Supplier<TestServer> embedded) {
-        if (wish == Wish.EMBEDDED) {
+        if (preference == ServerPreference.EMBEDDED) {
             return embedded("that is what highwater.test.servers asks for", embedded);
         }
         return switch (engine.apply(image)) {
@@ -55,7 +61,7 @@ public final class Source {
             say("container %s of %s".formatted(image, whose));
             return server;
         } catch (RuntimeException e) {
-            if (wish == Wish.CONTAINERS) {
+            if (preference == ServerPreference.CONTAINERS) {
                 throw e;
             }
             return without("%s did not start in a container: %s".formatted(image, Engine.innermost(e)), embedded);
@@ -63,7 +69,7 @@ public final class Source {
     }
 
     private TestServer without(String reason, Supplier<TestServer> embedded) {
-        if (wish == Wish.CONTAINERS) {
+        if (preference == ServerPreference.CONTAINERS) {
             throw new IllegalStateException(
                     "highwater.test.servers asks for %s in a container, but %s".formatted(kind, reason));
         }

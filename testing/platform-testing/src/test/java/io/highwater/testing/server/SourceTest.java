@@ -25,21 +25,24 @@ class SourceTest {
 
     @Test
     void anEngineWithTheImageGivesAContainer() {
-        assertThat(source(READY, Wish.AUTO).start(STARTS, () -> EMBEDDED)).isSameAs(CONTAINER);
+        assertThat(source(READY, ServerPreference.AUTO).start(STARTS, () -> EMBEDDED))
+                .isSameAs(CONTAINER);
         assertThat(output)
                 .containsExactly("[test servers] PostgreSQL: container postgres:18 of Docker engine 29 at unix:///x");
     }
 
     @Test
     void withoutAnEngineItIsEmbedded() {
-        assertThat(source(MISSING, Wish.AUTO).start(STARTS, () -> EMBEDDED)).isSameAs(EMBEDDED);
+        assertThat(source(MISSING, ServerPreference.AUTO).start(STARTS, () -> EMBEDDED))
+                .isSameAs(EMBEDDED);
         assertThat(output)
                 .containsExactly("[test servers] PostgreSQL: embedded binaries, because no Docker engine is running");
     }
 
     @Test
     void aContainerThatDoesNotStartIsReplaced() {
-        assertThat(source(READY, Wish.AUTO).start(FAILS, () -> EMBEDDED)).isSameAs(EMBEDDED);
+        assertThat(source(READY, ServerPreference.AUTO).start(FAILS, () -> EMBEDDED))
+                .isSameAs(EMBEDDED);
         assertThat(output)
                 .containsExactly("[test servers] PostgreSQL: embedded binaries,"
                         + " because postgres:18 did not start in a container: no space left");
@@ -47,12 +50,13 @@ class SourceTest {
 
     @Test
     void whoWantsEmbeddedServersGetsThemWhateverTheEngineOffers() {
-        assertThat(source(READY, Wish.EMBEDDED).start(STARTS, () -> EMBEDDED)).isSameAs(EMBEDDED);
+        assertThat(source(READY, ServerPreference.EMBEDDED).start(STARTS, () -> EMBEDDED))
+                .isSameAs(EMBEDDED);
     }
 
     @Test
     void whoWantsContainersIsToldWhyThereAreNone() {
-        assertThatThrownBy(() -> source(MISSING, Wish.CONTAINERS).start(STARTS, () -> EMBEDDED))
+        assertThatThrownBy(() -> source(MISSING, ServerPreference.CONTAINERS).start(STARTS, () -> EMBEDDED))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("highwater.test.servers asks for PostgreSQL in a container,"
                         + " but no Docker engine is running");
@@ -60,17 +64,17 @@ class SourceTest {
 
     @Test
     void whoWantsContainersSeesThemFail() {
-        assertThatThrownBy(() -> source(READY, Wish.CONTAINERS).start(FAILS, () -> EMBEDDED))
+        assertThatThrownBy(() -> source(READY, ServerPreference.CONTAINERS).start(FAILS, () -> EMBEDDED))
                 .isInstanceOf(ContainerLaunchException.class);
     }
 
     @Test
     void aWishThatIsNoneIsRefusedByName() {
-        assertThatThrownBy(() -> Wish.parse("podman"))
+        assertThatThrownBy(() -> ServerPreference.parse("podman"))
                 .hasMessage("highwater.test.servers must be one of [auto, containers, embedded] but is \"podman\"");
     }
 
-    private Source source(Engine.Offer offer, Wish wish) {
+    private Source source(Engine.Offer offer, ServerPreference wish) {
         return new Source("PostgreSQL", "postgres:18", _ -> offer, wish, output::add);
     }
 

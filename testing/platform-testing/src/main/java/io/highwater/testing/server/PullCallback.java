@@ -5,7 +5,7 @@ import com.github.dockerjava.api.model.PullResponseItem;
 
 /// Listens to one pull of an image and remembers what went wrong. Docker's own listener would log it with a stack
 /// trace, where it is no more than a reason to do without.
-final class Pull extends ResultCallback.Adapter<PullResponseItem> {
+final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
     private volatile String problem = "";
 
     /// Empty as long as nothing went wrong.

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Which servers the tests should use: `-Dhighwater.test.servers` or `HIGHWATER_TEST_SERVERS`.
-enum Wish {
+enum ServerPreference {
     /// Containers if they can be had, else embedded binaries. The default.
     AUTO,
     /// Containers, or a failure that says why not.
@@ -16,13 +16,13 @@ enum Wish {
     private static final String PROPERTY = "highwater.test.servers";
 
     /// @throws IllegalArgumentException for a word that is none of the three
-    static Wish ofThisRun() {
-        return setting(PROPERTY).map(Wish::parse).orElse(AUTO);
+    static ServerPreference ofThisRun() {
+        return setting(PROPERTY).map(ServerPreference::parse).orElse(AUTO);
     }
 
-    static Wish parse(String word) {
+    static ServerPreference parse(String word) {
         return Arrays.stream(values())
-                .filter(wish -> wish.toString().equalsIgnoreCase(word.strip()))
+                .filter(preference -> preference.toString().equalsIgnoreCase(word.strip()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "%s must be one of %s but is \"%s\"".formatted(PROPERTY, Arrays.toString(values()), word)));

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /// Waits for a condition.
-final class Patience {
+final class ConditionPoller {
     /// Long enough for a consumer group to form on a busy build server. Only a failing test waits so long.
     static final Duration DEFAULT = Duration.ofSeconds(30);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    private Patience() {}
+    private ConditionPoller() {}
 
     /// Returns false if the condition did not hold in time.
     static boolean until(Duration timeout, BooleanSupplier condition) {
