@@ -27,11 +27,11 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         operations  | source quarantine
-        supervision | source continuity forwarding lease position healing run
-        run         | source continuity forwarding lease position healing engine
+        supervision | source continuity forwarding lease offset backfill run
+        run         | source continuity forwarding lease offset backfill engine
         quarantine  | source forwarding
-        healing     | source continuity forwarding lease
-        position    | source continuity lease
+        backfill    | source continuity forwarding lease
+        offset      | source continuity lease
         lease       | source
         forwarding  | ''
         engine      | ''
@@ -64,7 +64,8 @@ class ArchitectureTest {
     @Test
     void theDecisionsArePure() {
         var pure = resideInAnyPackage(ROOT + "continuity")
-                .or(nameMatching(".*[.](Supervisor|Arbiter|Claim|Owner|Obstacle|Link)([$;].*)?"));
+                .or(nameMatching(
+                        ".*[.](EngineSupervisor|OwnershipCheck|Claim|SourceIdentity|WaitReason|Link)([$;].*)?"));
         var plain = resideInAnyPackage(
                 "java.lang..", "java.util", "java.util.function", "java.util.stream", "java.time", "org.jspecify..");
 

@@ -226,7 +226,7 @@ class GapIT {
                         "-jar",
                         "target/outbox-relay.jar",
                         "--spring.main.web-application-type=none",
-                        "--logging.level.io.highwater.relay.forwarding.RowLog=debug",
+                        "--logging.level.io.highwater.relay.forwarding.RowLogger=debug",
                         "--highwater.relay.producer.compression.type=lz4",
                         "--highwater.relay.bootstrap-servers=" + TestBroker.bootstrapServers(),
                         "--highwater.relay.data-directory=" + directory.resolve("small"),

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /// What a position proves. It is stored as further fields of the engine's position, so it is committed with the rows,
 /// and a standby or a relay on another cluster finds it.
 ///
-/// @param publication  see [Look#publication]; the position was reached under it
+/// @param publication  see [CatalogSnapshot#publication]; the position was reached under it
 /// @param table        the OID of the outbox table
 /// @param timeline     the database, its timeline and the start of its server, within which transaction ids can be
 ///                     compared

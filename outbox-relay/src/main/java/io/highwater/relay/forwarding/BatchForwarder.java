@@ -36,22 +36,22 @@ public final class BatchForwarder implements Forwarder {
     private final KnownTopics topics;
     private final QuarantineRecords quarantine;
     private final ForwardingListener listener;
-    private final Patience patience;
-    private final RowMapper mapper;
+    private final ForwardingTimeouts timeouts;
+    private final OutboxEventRouter router;
 
     public BatchForwarder(
             Producer<byte[], byte[]> producer,
-            RowMapper mapper,
-            Topics topics,
+            OutboxEventRouter router,
+            TopicLookup topics,
             QuarantineRecords quarantine,
             ForwardingListener listener,
-            Patience patience) {
+            ForwardingTimeouts timeouts) {
         this.producer = producer;
-        this.topics = new KnownTopics(topics, listener, patience);
-        this.mapper = mapper;
+        this.topics = new KnownTopics(topics, listener, timeouts);
+        this.router = router;
         this.quarantine = quarantine;
         this.listener = listener;
-        this.patience = patience;
+        this.timeouts = timeouts;
     }
 
     @Override
@@ -64,7 +64,8 @@ public final class BatchForwarder implements Forwarder {
             List<RecordChangeEvent<SourceRecord>> events,
             DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
             throws InterruptedException {
-        var mappings = events.stream().map(event -> mapper.map(event.record())).toList();
+        var mappings =
+                events.stream().map(event -> router.route(event.record())).toList();
         announce(mappings);
         var deliveries = new ArrayList<Optional<Delivery>>(mappings.size());
         for (var mapping : mappings) {
@@ -80,9 +81,9 @@ public final class BatchForwarder implements Forwarder {
         listener.settled();
     }
 
-    private void announce(List<Mapping> mappings) {
+    private void announce(List<RoutingResult> mappings) {
         for (var mapping : mappings) {
-            if (mapping instanceof Mapping.Forward(var row, var _)) {
+            if (mapping instanceof RoutingResult.Forward(var row, var _)) {
                 listener.pending(row.created());
                 return;
             }
@@ -93,14 +94,14 @@ public final class BatchForwarder implements Forwarder {
     private record Delivery(OutboxRow row, Future<RecordMetadata> acknowledgement) {}
 
     /// Empty for what is not sent.
-    private Optional<Delivery> start(Mapping mapping) throws InterruptedException {
+    private Optional<Delivery> start(RoutingResult mapping) throws InterruptedException {
         return switch (mapping) {
-            case Mapping.Forward(var row, var record) -> Optional.of(new Delivery(row, enqueue(record)));
-            case Mapping.Refuse(var refusal) -> {
-                putAside(refusal);
+            case RoutingResult.Forward(var row, var record) -> Optional.of(new Delivery(row, enqueue(record)));
+            case RoutingResult.Refuse(var refusal) -> {
+                quarantineRow(refusal);
                 yield Optional.empty();
             }
-            case Mapping.Skip() -> Optional.empty();
+            case RoutingResult.Skip() -> Optional.empty();
         };
     }
 
@@ -129,9 +130,9 @@ public final class BatchForwarder implements Forwarder {
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
             var reason = cause instanceof MissingTopic
-                    ? Refusal.Reason.UNKNOWN_TOPIC
-                    : Refusal.reasonOf(cause).orElseThrow(() -> notAboutTheRow(row.columns(), cause));
-            putAside(new Refusal(reason, Objects.toString(cause.getMessage(), ""), row.columns()));
+                    ? QuarantineCause.Reason.UNKNOWN_TOPIC
+                    : QuarantineCause.reasonOf(cause).orElseThrow(() -> notAboutTheRow(row.columns(), cause));
+            quarantineRow(new QuarantineCause(reason, Objects.toString(cause.getMessage(), ""), row.columns()));
         }
     }
 
@@ -143,7 +144,7 @@ public final class BatchForwarder implements Forwarder {
 
     private void sent(OutboxRow row, RecordMetadata metadata) {
         listener.sent(row);
-        RowLog.forwarded(row, metadata);
+        RowLogger.forwarded(row, metadata);
     }
 
     /// Waits as long as it takes, within the broker's patience; a stop ends the wait.
@@ -160,32 +161,34 @@ public final class BatchForwarder implements Forwarder {
                 topics.stopIfAsked();
                 topics.failIfDeleted(topic);
                 listener.waits("no acknowledgement from the broker since " + waitedSince);
-                if (System.nanoTime() - beganNs > patience.broker().toNanos()) {
+                if (System.nanoTime() - beganNs > timeouts.broker().toNanos()) {
                     throw new ForwardingFailedException("no acknowledgement since " + waitedSince);
                 }
             }
         }
     }
 
-    private void putAside(Refusal refusal) throws InterruptedException {
-        RowLog.refused(refusal);
+    private void quarantineRow(QuarantineCause refusal) throws InterruptedException {
+        RowLogger.refused(refusal);
         quarantine(refusal, quarantine.record(refusal));
         listener.quarantined(refusal.reason());
     }
 
-    private void quarantine(Refusal refusal, ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+    private void quarantine(QuarantineCause refusal, ProducerRecord<byte[], byte[]> record)
+            throws InterruptedException {
         try {
             await(record.topic(), enqueue(record));
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            if (!(cause instanceof MissingTopic) && Refusal.reasonOf(cause).isEmpty()) {
+            if (!(cause instanceof MissingTopic)
+                    && QuarantineCause.reasonOf(cause).isEmpty()) {
                 throw notAboutTheRow(refusal.columns(), cause);
             }
             var excerpt = quarantine.excerpt(refusal, record);
             if (excerpt.isPresent()) {
                 quarantine(refusal, excerpt.get());
             } else {
-                RowLog.left(refusal, cause.toString());
+                RowLogger.left(refusal, cause.toString());
             }
         }
     }

@@ -13,7 +13,7 @@ public interface ForwardingListener {
     }
 
     /// A row was quarantined.
-    void quarantined(Refusal.Reason reason);
+    void quarantined(QuarantineCause.Reason reason);
 
     /// A batch was read whose oldest row was written at `oldest`; {@link #settled} ends it.
     void pending(Instant oldest);

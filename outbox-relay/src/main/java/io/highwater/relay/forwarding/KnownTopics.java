@@ -19,9 +19,9 @@ final class KnownTopics {
 
     private static final int MOST_MISSING = 1_000;
 
-    private final Topics topics;
+    private final TopicLookup topics;
     private final ForwardingListener listener;
-    private final Patience patience;
+    private final ForwardingTimeouts timeouts;
     private final LongSupplier clock;
     /// When each topic was last sent to, in nanoseconds; the longest idle one is first.
     private final Map<String, Long> known = new LinkedHashMap<>(16, 0.75f, true);
@@ -30,15 +30,15 @@ final class KnownTopics {
     private final Set<String> missing = new HashSet<>();
     private volatile boolean stopped;
 
-    KnownTopics(Topics topics, ForwardingListener listener, Patience patience) {
-        this(topics, listener, patience, System::nanoTime);
+    KnownTopics(TopicLookup topics, ForwardingListener listener, ForwardingTimeouts timeouts) {
+        this(topics, listener, timeouts, System::nanoTime);
     }
 
     /// @param clock in nanoseconds, as [System#nanoTime]
-    KnownTopics(Topics topics, ForwardingListener listener, Patience patience, LongSupplier clock) {
+    KnownTopics(TopicLookup topics, ForwardingListener listener, ForwardingTimeouts timeouts, LongSupplier clock) {
         this.topics = topics;
         this.listener = listener;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.clock = clock;
     }
 
@@ -77,14 +77,14 @@ final class KnownTopics {
                     absentSince = absentSince == null ? (Long) clock.getAsLong() : absentSince;
                     if (missing.contains(topic)
                             || clock.getAsLong() - absentSince
-                                    > patience.topic().toNanos()) {
+                                    > timeouts.topic().toNanos()) {
                         remember(topic);
                         return false;
                     }
                     listener.waitsForTopic(topic);
                 }
             }
-            Thread.sleep(patience.betweenLooks());
+            Thread.sleep(timeouts.betweenLookups());
         }
     }
 
@@ -98,7 +98,7 @@ final class KnownTopics {
     /// Ends the run if a topic is gone whose records are with the producer: it would keep them for ever. The next run
     /// asks for the topic before it sends.
     void failIfDeleted(String topic) {
-        if (topics.lookUp(topic) == Topics.Presence.ABSENT) {
+        if (topics.lookUp(topic) == TopicLookup.Presence.ABSENT) {
             throw new ForwardingFailedException("topic %s was deleted".formatted(topic));
         }
     }

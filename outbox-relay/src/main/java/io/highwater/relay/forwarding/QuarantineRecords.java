@@ -45,19 +45,19 @@ public final class QuarantineRecords {
     }
 
     /// The record that tells of `refusal`, keyed by the row's id.
-    public ProducerRecord<byte[], byte[]> record(Refusal refusal) {
+    public ProducerRecord<byte[], byte[]> record(QuarantineCause refusal) {
         return record(refusal, MAX_PAYLOAD_BYTES);
     }
 
     /// What takes the place of a record that the quarantine has refused: the same with only the start of the payload
     /// and of the headers. Empty if that is no smaller.
-    Optional<ProducerRecord<byte[], byte[]>> excerpt(Refusal refusal, ProducerRecord<byte[], byte[]> refused) {
+    Optional<ProducerRecord<byte[], byte[]>> excerpt(QuarantineCause refusal, ProducerRecord<byte[], byte[]> refused) {
         var own = refused.headers().lastHeader(COLUMN + "headers");
         var longest = Math.max(refused.value().length, own == null ? 0 : own.value().length);
         return longest > EXCERPT_BYTES ? Optional.of(record(refusal, EXCERPT_BYTES)) : Optional.empty();
     }
 
-    private ProducerRecord<byte[], byte[]> record(Refusal refusal, int maxPayloadBytes) {
+    private ProducerRecord<byte[], byte[]> record(QuarantineCause refusal, int maxPayloadBytes) {
         var payload = refusal.columns().getOrDefault("payload", "").getBytes(UTF_8);
         var kept = cut(payload, maxPayloadBytes);
         var key = cut(refusal.columns().getOrDefault("id", source).getBytes(UTF_8), MAX_HEADER_BYTES);

@@ -6,4 +6,4 @@ import java.time.Instant;
 /// cluster, so two owners would fence each other for ever.
 ///
 /// @param at when, by the clock of that relay. One that runs stores a position with every heartbeat
-public record Claim(Owner owner, Instant at) {}
+public record Claim(SourceIdentity owner, Instant at) {}

@@ -3,8 +3,8 @@ package io.highwater.relay.operations;
 import static org.springframework.http.HttpStatus.BAD_REQUEST;
 
 import io.highwater.relay.quarantine.Decision;
-import io.highwater.relay.quarantine.Quarantine;
-import io.highwater.relay.quarantine.Quarantine.Answer;
+import io.highwater.relay.quarantine.QuarantineService;
+import io.highwater.relay.quarantine.QuarantineService.Result;
 import io.highwater.rest.Caller;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +25,9 @@ public class QuarantineEndpoint {
     private static final int LARGEST_LIMIT = 1_000;
     private static final int LONGEST_REASON = 1_000;
 
-    private final Quarantine quarantine;
+    private final QuarantineService quarantine;
 
-    QuarantineEndpoint(Quarantine quarantine) {
+    QuarantineEndpoint(QuarantineService quarantine) {
         this.quarantine = quarantine;
     }
 
@@ -65,13 +65,13 @@ public class QuarantineEndpoint {
         return response(quarantine.decide(id, wanted.get(), reason, name));
     }
 
-    private static WebEndpointResponse<Object> response(Answer answer) {
+    private static WebEndpointResponse<Object> response(Result answer) {
         return switch (answer) {
-            case Answer.Listing listing -> new WebEndpointResponse<>(listing);
-            case Answer.Decided(var decision) -> new WebEndpointResponse<>(decision);
-            case Answer.NoSuchRow(var why) -> Problems.of(HttpStatus.NOT_FOUND, why);
-            case Answer.Impossible(var why) -> Problems.of(HttpStatus.CONFLICT, why);
-            case Answer.Unavailable(var why) -> Problems.of(HttpStatus.SERVICE_UNAVAILABLE, why);
+            case Result.Listing listing -> new WebEndpointResponse<>(listing);
+            case Result.Decided(var decision) -> new WebEndpointResponse<>(decision);
+            case Result.NoSuchRow(var why) -> Problems.of(HttpStatus.NOT_FOUND, why);
+            case Result.Impossible(var why) -> Problems.of(HttpStatus.CONFLICT, why);
+            case Result.Unavailable(var why) -> Problems.of(HttpStatus.SERVICE_UNAVAILABLE, why);
         };
     }
 }

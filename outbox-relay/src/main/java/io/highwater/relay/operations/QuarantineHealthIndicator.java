@@ -1,6 +1,6 @@
 package io.highwater.relay.operations;
 
-import io.highwater.relay.quarantine.Quarantine;
+import io.highwater.relay.quarantine.QuarantineService;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -9,9 +9,9 @@ import org.springframework.stereotype.Component;
 /// not help, and all other rows flow.
 @Component
 public class QuarantineHealthIndicator implements HealthIndicator {
-    private final Quarantine quarantine;
+    private final QuarantineService quarantine;
 
-    QuarantineHealthIndicator(Quarantine quarantine) {
+    QuarantineHealthIndicator(QuarantineService quarantine) {
         this.quarantine = quarantine;
     }
 

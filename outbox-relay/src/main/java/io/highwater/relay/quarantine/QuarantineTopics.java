@@ -2,9 +2,9 @@ package io.highwater.relay.quarantine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.relay.source.Clients;
-import io.highwater.relay.source.KeptTopics;
+import io.highwater.relay.source.KafkaClients;
 import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.RetainedTopics;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +50,8 @@ final class QuarantineTopics implements AutoCloseable {
         this.settings = settings;
         rowsTopic = settings.quarantineTopic();
         decisionsTopic = rowsTopic + "_decisions";
-        consumer = Clients.consumer(settings, "relay-quarantine");
-        admin = Clients.admin(settings);
+        consumer = KafkaClients.consumer(settings, "relay-quarantine");
+        admin = KafkaClients.admin(settings);
     }
 
     /// Reads what is new in both topics.
@@ -68,7 +68,7 @@ final class QuarantineTopics implements AutoCloseable {
         }
         if (!ids.equals(topicIds)) {
             for (var name : ids.keySet()) {
-                KeptTopics.keep(admin, name);
+                RetainedTopics.keep(admin, name);
             }
             topicIds.clear();
             topicIds.putAll(ids);
@@ -95,7 +95,7 @@ final class QuarantineTopics implements AutoCloseable {
         consumer.assign(partitions);
         consumer.endOffsets(partitions).forEach((partition, end) -> {
             var from = nextOffsets.getOrDefault(partition, 0L);
-            Clients.read(consumer, partition, from, end, record -> {
+            KafkaClients.read(consumer, partition, from, end, record -> {
                 reader.accept(record);
                 nextOffsets.put(partition, record.offset() + 1);
                 return true;
@@ -125,7 +125,7 @@ final class QuarantineTopics implements AutoCloseable {
     /// The whole record of a row; empty if it was deleted from the topic.
     Optional<ConsumerRecord<byte[], byte[]>> recordOf(OpenRows.Entry entry) {
         var found = new HashMap<Long, ConsumerRecord<byte[], byte[]>>();
-        Clients.read(consumer, entry.partition(), entry.offset(), entry.offset() + 1, record -> {
+        KafkaClients.read(consumer, entry.partition(), entry.offset(), entry.offset() + 1, record -> {
             found.put(record.offset(), record);
             return false;
         });
@@ -157,9 +157,9 @@ final class QuarantineTopics implements AutoCloseable {
     void write(List<ProducerRecord<byte[], byte[]>> rows, Decision decision)
             throws ExecutionException, InterruptedException {
         if (!topicIds.containsKey(decisionsTopic)) {
-            KeptTopics.create(admin, decisionsTopic);
+            RetainedTopics.create(admin, decisionsTopic);
         }
-        var client = Clients.settings(settings);
+        var client = KafkaClients.settings(settings);
         client.put(ProducerConfig.CLIENT_ID_CONFIG, "relay-quarantine");
         client.put(ProducerConfig.ACKS_CONFIG, "all");
         client.put(ProducerConfig.LINGER_MS_CONFIG, 0);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL. It has a
 ///               suffix if a row of another source or topic came first with this id
 /// @param source the relay's name for its database
-/// @param reason a [io.highwater.relay.forwarding.Refusal.Reason], a colon and the details
+/// @param reason a [io.highwater.relay.forwarding.QuarantineCause.Reason], a colon and the details
 /// @param at     when it was quarantined
 public record QuarantinedRow(
         String id, String source, String topic, String key, String type, String reason, Instant at, String payload) {

@@ -1,12 +1,12 @@
 package io.highwater.relay.run;
 
+import io.highwater.relay.engine.ConfiguredSnapshotQuery;
 import io.highwater.relay.engine.EncodingConnectionFactory;
-import io.highwater.relay.engine.GivenSnapshotQuery;
 import io.highwater.relay.engine.OutboxConnector;
 import io.highwater.relay.engine.WakingQueue;
 import io.highwater.relay.engine.WakingSocketFactory;
-import io.highwater.relay.position.DurableOffsets;
-import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.offset.DurableOffsetBackingStore;
+import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.Table;
@@ -86,8 +86,8 @@ final class EngineProperties {
         properties.setProperty("snapshot.mode", "when_needed");
         properties.setProperty("snapshot.locking.mode", "none");
         properties.setProperty("snapshot.query.mode", "custom");
-        properties.setProperty("snapshot.query.mode.custom.name", GivenSnapshotQuery.NAME);
-        properties.setProperty(GivenSnapshotQuery.QUERY, query);
+        properties.setProperty("snapshot.query.mode.custom.name", ConfiguredSnapshotQuery.NAME);
+        properties.setProperty(ConfiguredSnapshotQuery.QUERY, query);
     }
 
     private static void memory(Properties properties, RelaySettings settings) {
@@ -100,9 +100,10 @@ final class EngineProperties {
     }
 
     private static void position(Properties properties, Source source, RelaySettings settings) {
-        properties.setProperty("offset.storage", DurableOffsets.class.getName());
+        properties.setProperty("offset.storage", DurableOffsetBackingStore.class.getName());
         properties.setProperty(
-                DurableOffsets.FILE, PositionFile.of(source, settings).path().toString());
+                DurableOffsetBackingStore.FILE,
+                OffsetFile.of(source, settings).path().toString());
         // After the last batch of a second, and when the engine ends. What is behind the file is sent again only after
         // a crash, and only to a cluster without transactions.
         properties.setProperty("offset.flush.interval.ms", "1000");

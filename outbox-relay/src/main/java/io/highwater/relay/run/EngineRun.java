@@ -5,19 +5,19 @@ import io.debezium.engine.DebeziumEngine;
 import io.debezium.engine.DebeziumEngine.RecordCommitter;
 import io.debezium.engine.RecordChangeEvent;
 import io.debezium.engine.format.ChangeEventFormat;
+import io.highwater.relay.backfill.BackfillListener;
+import io.highwater.relay.backfill.GapDetector;
 import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.ForwardingListener;
-import io.highwater.relay.healing.GapGuard;
-import io.highwater.relay.healing.HealingListener;
-import io.highwater.relay.lease.Arbiter;
-import io.highwater.relay.lease.Lease;
-import io.highwater.relay.position.AgreedPosition;
-import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.lease.OwnershipCheck;
+import io.highwater.relay.lease.SlotLease;
+import io.highwater.relay.offset.OffsetFile;
+import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.source.Delivery;
-import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceNotReadyException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One engine with its {@link Outlet} and its {@link GapGuard}, from start to end.
+/// One engine with its {@link KafkaSink} and its {@link GapDetector}, from start to end.
 public final class EngineRun {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
     private static final Duration BETWEEN_CLOSE_ATTEMPTS = Duration.ofMillis(200);
@@ -43,8 +43,8 @@ public final class EngineRun {
     private static final Pattern NO_PUBLICATION = Pattern.compile("publication \".*\" does not exist");
 
     private final Source source;
-    private final Outlet outlet;
-    private final GapGuard guard;
+    private final KafkaSink sink;
+    private final GapDetector gapDetector;
     private final Forwarder forwarder;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
     private final AtomicReference<@Nullable String> error = new AtomicReference<>();
@@ -58,34 +58,35 @@ public final class EngineRun {
     ///
     /// @param lastFailure why the run before this one has ended
     /// @param onPolling   runs when the engine has connected
-    public static <L extends ForwardingListener & HealingListener> EngineRun open(
+    public static <L extends ForwardingListener & BackfillListener> EngineRun open(
             Source source,
             RelaySettings settings,
-            Lease lease,
-            Arbiter arbiter,
+            SlotLease lease,
+            OwnershipCheck ownership,
             L listener,
             String lastFailure,
             Runnable onPolling)
-            throws SQLException, ObstacleException {
-        var outlet = Outlet.open(source, settings, lease.owner(), arbiter, listener);
+            throws SQLException, SourceNotReadyException {
+        var sink = KafkaSink.open(source, settings, lease.owner(), ownership, listener);
         try {
-            var stored = AgreedPosition.of(source, PositionFile.of(source, settings));
+            var stored = OffsetResolver.of(source, OffsetFile.of(source, settings));
             var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();
-            var guard = GapGuard.open(source, settings, lease, listener, stored, canDrain);
-            return new EngineRun(source, settings, outlet, guard, onPolling);
-        } catch (SQLException | ObstacleException | RuntimeException failed) {
-            outlet.close();
+            var gapDetector = GapDetector.open(source, settings, lease, listener, stored, canDrain);
+            return new EngineRun(source, settings, sink, gapDetector, onPolling);
+        } catch (SQLException | SourceNotReadyException | RuntimeException failed) {
+            sink.close();
             throw failed;
         }
     }
 
-    private EngineRun(Source source, RelaySettings settings, Outlet outlet, GapGuard guard, Runnable onPolling) {
+    private EngineRun(
+            Source source, RelaySettings settings, KafkaSink sink, GapDetector gapDetector, Runnable onPolling) {
         this.source = source;
-        this.outlet = outlet;
-        this.guard = guard;
-        this.forwarder = outlet.forwarder().apply(guard.mapper());
+        this.sink = sink;
+        this.gapDetector = gapDetector;
+        this.forwarder = sink.forwarder().apply(gapDetector.router());
         this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
-                .using(EngineProperties.of(source, settings, guard.table(), guard.snapshotQuery()))
+                .using(EngineProperties.of(source, settings, gapDetector.table(), gapDetector.snapshotQuery()))
                 .using(EngineRun.class.getClassLoader())
                 .using(new DebeziumEngine.ConnectorCallback() {
                     @Override
@@ -100,7 +101,7 @@ public final class EngineRun {
 
     /// What this run promises; never `AUTO`.
     public Delivery delivery() {
-        return outlet.delivery();
+        return sink.delivery();
     }
 
     private void forward(
@@ -108,9 +109,9 @@ public final class EngineRun {
             throws InterruptedException {
         turn.acquire();
         try {
-            guard.admit(events.stream().map(RecordChangeEvent::record).toList());
+            gapDetector.admit(events.stream().map(RecordChangeEvent::record).toList());
             forwarder.handleBatch(events, committer);
-            guard.sent();
+            gapDetector.sent();
         } finally {
             turn.release();
         }
@@ -140,8 +141,8 @@ public final class EngineRun {
             engine.run();
         } finally {
             over = true;
-            outlet.close();
-            guard.close();
+            sink.close();
+            gapDetector.close();
         }
         var reason = error.get();
         return reason == null ? "ended" : reason;

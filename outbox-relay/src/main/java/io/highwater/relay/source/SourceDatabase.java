@@ -27,9 +27,9 @@ public final class SourceDatabase {
     ///
     /// @param missing what has to be created first; empty if an engine can be started
     /// @param slot    the state of the source's replication slot
-    public record Finding(Optional<Obstacle> missing, Slot slot) {
+    public record Finding(Optional<WaitReason> missing, Slot slot) {
         private static Finding notYet(Link link, String missing) {
-            return new Finding(Optional.of(new Obstacle(link, missing)), Slot.UNKNOWN);
+            return new Finding(Optional.of(new WaitReason(link, missing)), Slot.UNKNOWN);
         }
     }
 
@@ -45,8 +45,8 @@ public final class SourceDatabase {
     }
 
     /// What keeps the relay from reading this source, in one sentence; empty if nothing does.
-    public Optional<String> obstacle() {
-        return probe().missing().map(Obstacle::what);
+    public Optional<String> waitReason() {
+        return probe().missing().map(WaitReason::what);
     }
 
     /// Checks whether an engine could work here.

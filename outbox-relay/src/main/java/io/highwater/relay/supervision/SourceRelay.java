@@ -1,19 +1,19 @@
 package io.highwater.relay.supervision;
 
-import io.highwater.relay.lease.Arbiter;
-import io.highwater.relay.position.AgreedPosition;
-import io.highwater.relay.position.PositionFile;
+import io.highwater.relay.lease.OwnershipCheck;
+import io.highwater.relay.offset.OffsetFile;
+import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.run.EngineRun;
 import io.highwater.relay.source.Link;
-import io.highwater.relay.source.Obstacle;
-import io.highwater.relay.source.ObstacleException;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
+import io.highwater.relay.source.SourceNotReadyException;
 import io.highwater.relay.source.SourceStatus;
-import io.highwater.relay.supervision.Supervisor.Effect;
-import io.highwater.relay.supervision.Supervisor.Event;
-import io.highwater.relay.supervision.Supervisor.State;
+import io.highwater.relay.source.WaitReason;
+import io.highwater.relay.supervision.EngineSupervisor.Effect;
+import io.highwater.relay.supervision.EngineSupervisor.Event;
+import io.highwater.relay.supervision.EngineSupervisor.State;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The shell around one source's {@link Supervisor}: a loop that takes its events, and does what it says.
+/// The shell around one source's {@link EngineSupervisor}: a loop that takes its events, and does what it says.
 ///
 /// Thread-safety: the supervisor and the run belong to the loop's thread; any thread may call the public methods.
 public final class SourceRelay {
@@ -38,13 +38,13 @@ public final class SourceRelay {
     private final Source source;
     private final RelaySettings settings;
     private final Clock clock;
-    private final Readiness readiness;
-    private final Arbiter arbiter;
-    private final LogWatch walWatch;
-    private final SourceProgress progress;
-    private final SourceReport report;
+    private final SourceReadinessCheck readiness;
+    private final OwnershipCheck ownership;
+    private final SlotLagMonitor walWatch;
+    private final SourceMetrics progress;
+    private final SourceStatusReporter report;
     private final ScheduledExecutorService loop;
-    private final Supervisor supervisor = new Supervisor();
+    private final EngineSupervisor supervisor = new EngineSupervisor();
     private @Nullable EngineRun run;
 
     /// Without spans.
@@ -57,42 +57,42 @@ public final class SourceRelay {
         this.source = source;
         this.settings = settings;
         this.clock = clock;
-        this.progress = new SourceProgress(source, clock, meters, new RowSpans(telemetry));
-        this.report = new SourceReport(source, clock, progress, meters);
-        this.walWatch = new LogWatch(source, report);
-        this.arbiter = new Arbiter(settings.heartbeatInterval());
-        this.readiness = new Readiness(source, settings);
+        this.progress = new SourceMetrics(source, clock, meters, new RowSpans(telemetry));
+        this.report = new SourceStatusReporter(source, clock, progress, meters);
+        this.walWatch = new SlotLagMonitor(source, report);
+        this.ownership = new OwnershipCheck(settings.heartbeatInterval());
+        this.readiness = new SourceReadinessCheck(source, settings);
         this.loop = new Loop();
     }
 
     /// Begins to relay; what is missing is waited for.
     public void begin() {
-        tell(new Event.Begin());
+        submit(new Event.Begin());
         var interval = settings.lagInterval().toMillis();
-        var _ = loop.scheduleWithFixedDelay(walWatch::look, interval, interval, TimeUnit.MILLISECONDS);
+        var _ = loop.scheduleWithFixedDelay(walWatch::poll, interval, interval, TimeUnit.MILLISECONDS);
         var beat = settings.heartbeatInterval().toMillis();
         var _ = loop.scheduleWithFixedDelay(walWatch::advanceIdleSlot, beat, beat, TimeUnit.MILLISECONDS);
     }
 
     public void pause() {
-        tell(new Event.Halt());
+        submit(new Event.Halt());
     }
 
     public void resume() {
-        tell(new Event.Begin());
+        submit(new Event.Begin());
     }
 
     /// Sends every retained row once more.
     public void resnapshot() {
-        tell(new Event.Resnapshot());
+        submit(new Event.Resnapshot());
     }
 
-    /// Stops for good; waits for the engine, but no longer than `patience`.
-    public void shutDown(Duration patience) {
-        tell(new Event.Halt());
+    /// Stops for good; waits for the engine, but no longer than `timeout`.
+    public void shutDown(Duration timeout) {
+        submit(new Event.Halt());
         var beganNs = System.nanoTime();
         try {
-            while (!(report.state() instanceof State.Halted) && System.nanoTime() - beganNs < patience.toNanos()) {
+            while (!(report.state() instanceof State.Halted) && System.nanoTime() - beganNs < timeout.toNanos()) {
                 Thread.sleep(20);
             }
         } catch (InterruptedException _) {
@@ -105,7 +105,7 @@ public final class SourceRelay {
         return report.status();
     }
 
-    private void tell(Event event) {
+    private void submit(Event event) {
         if (!loop.isShutdown()) {
             Future<?> _ = loop.submit(() -> take(event));
         }
@@ -141,16 +141,16 @@ public final class SourceRelay {
         }
     }
 
-    private void waitFor(Obstacle obstacle) {
-        report.waitsFor(obstacle);
-        take(new Event.Missing(obstacle.what()));
+    private void waitFor(WaitReason waitReason) {
+        report.waitsFor(waitReason);
+        take(new Event.Missing(waitReason.what()));
     }
 
     private void forgetPosition() {
         try {
-            AgreedPosition.forget(PositionFile.of(source, settings));
+            OffsetResolver.forget(OffsetFile.of(source, settings));
         } catch (UncheckedIOException failed) {
-            waitFor(new Obstacle(
+            waitFor(new WaitReason(
                     Link.ENGINE,
                     "the resnapshot cannot begin: %s (%s)".formatted(failed.getMessage(), failed.getCause())));
             return;
@@ -167,23 +167,23 @@ public final class SourceRelay {
                     source,
                     settings,
                     readiness.lease(),
-                    arbiter,
+                    ownership,
                     progress,
-                    report.lastObstacle().what(),
-                    () -> tell(new Event.Polling(engine)));
-        } catch (ObstacleException refused) {
-            report.waitsFor(refused.obstacle());
-            take(new Event.Refused(refused.obstacle().what()));
+                    report.lastWaitReason().what(),
+                    () -> submit(new Event.Polling(engine)));
+        } catch (SourceNotReadyException refused) {
+            report.waitsFor(refused.waitReason());
+            take(new Event.Refused(refused.waitReason().what()));
             return;
         } catch (SQLException | RuntimeException failed) {
-            var obstacle = switch (failed) {
-                case SQLException refusal -> new Obstacle(Link.DATABASE, SourceDatabase.firstLine(refusal));
+            var waitReason = switch (failed) {
+                case SQLException refusal -> new WaitReason(Link.DATABASE, SourceDatabase.firstLine(refusal));
 
-                case KafkaException _ -> new Obstacle(Link.BROKER, String.valueOf(failed.getMessage()));
-                default -> new Obstacle(Link.ENGINE, failed.toString());
+                case KafkaException _ -> new WaitReason(Link.BROKER, String.valueOf(failed.getMessage()));
+                default -> new WaitReason(Link.ENGINE, failed.toString());
             };
-            report.heldUpBy(obstacle);
-            take(new Event.Ended(engine, obstacle.what()));
+            report.heldUpBy(waitReason);
+            take(new Event.Ended(engine, waitReason.what()));
             return;
         }
         report.engineConnects(started.delivery());
@@ -193,8 +193,8 @@ public final class SourceRelay {
             try {
                 reason = started.run();
             } finally {
-                report.heldUpBy(new Obstacle(Link.ENGINE, reason));
-                tell(new Event.Ended(engine, reason));
+                report.heldUpBy(new WaitReason(Link.ENGINE, reason));
+                submit(new Event.Ended(engine, reason));
             }
         });
     }

@@ -91,11 +91,11 @@ class BatchForwarderIT {
     private BatchForwarder forwarder(KafkaProducer<byte[], byte[]> producer) {
         return new BatchForwarder(
                 producer,
-                new RowMapper(_ -> false),
-                topic -> exists(topic) ? Topics.Presence.PRESENT : Topics.Presence.ABSENT,
+                new OutboxEventRouter(_ -> false),
+                topic -> exists(topic) ? TopicLookup.Presence.PRESENT : TopicLookup.Presence.ABSENT,
                 new QuarantineRecords("outbox_quarantine", "orders"),
                 heard,
-                new Patience(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMillis(100)));
+                new ForwardingTimeouts(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMillis(100)));
     }
 
     private static KafkaProducer<byte[], byte[]> producer() {

@@ -31,7 +31,7 @@ class BatchForwarderTest {
 
     @Test
     void aBatchIsSentInOrderAndThenConfirmed() throws InterruptedException {
-        forwarder(Topics.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed);
+        forwarder(TopicLookup.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed);
 
         assertThat(wire.sentKeys()).containsExactly("a", "b", "c");
         assertThat(confirmed.marks()).containsExactly("processed", "processed", "processed", "finished");
@@ -44,7 +44,7 @@ class BatchForwarderTest {
                 ? CompletableFuture.failedFuture(new RecordTooLargeException("too large"))
                 : null;
 
-        forwarder(Topics.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed);
+        forwarder(TopicLookup.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed);
 
         assertThat(wire.sent.stream().map(ProducerRecord::topic))
                 .containsExactly("orders_events", "orders_events", "outbox_quarantine");
@@ -56,7 +56,7 @@ class BatchForwarderTest {
     void aRecordThatTheProducerDidNotTakeIsTriedAgainBeforeTheNext() throws InterruptedException {
         wire.timeouts = 3;
 
-        forwarder(Topics.Presence.PRESENT, Topics.Presence.UNREACHABLE, Topics.Presence.PRESENT)
+        forwarder(TopicLookup.Presence.PRESENT, TopicLookup.Presence.UNREACHABLE, TopicLookup.Presence.PRESENT)
                 .handleBatch(batch("a", "b"), confirmed);
 
         assertThat(wire.sentKeys()).containsExactly("a", "b");
@@ -65,7 +65,7 @@ class BatchForwarderTest {
 
     @Test
     void aRowForATopicThatStaysAwayIsPutAside() throws InterruptedException {
-        forwarder(Topics.Presence.ABSENT).handleBatch(batch("a"), confirmed);
+        forwarder(TopicLookup.Presence.ABSENT).handleBatch(batch("a"), confirmed);
 
         assertThat(heard.events()).contains("quarantined UNKNOWN_TOPIC");
         assertThat(wire.sent.stream().map(ProducerRecord::topic)).containsExactly("outbox_quarantine");
@@ -78,7 +78,7 @@ class BatchForwarderTest {
                 ? CompletableFuture.failedFuture(new AuthenticationException("who are you?"))
                 : null;
 
-        assertThatThrownBy(() -> forwarder(Topics.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed))
+        assertThatThrownBy(() -> forwarder(TopicLookup.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed))
                 .isInstanceOf(ForwardingFailedException.class);
 
         assertThat(confirmed.marks()).containsExactly("processed");
@@ -87,7 +87,7 @@ class BatchForwarderTest {
     @Test
     void aStopEndsTheWaitForAnAbsentBroker() {
         wire.timeouts = Integer.MAX_VALUE;
-        var forwarder = forwarder(Topics.Presence.PRESENT, Topics.Presence.UNREACHABLE);
+        var forwarder = forwarder(TopicLookup.Presence.PRESENT, TopicLookup.Presence.UNREACHABLE);
         wire.onSend = forwarder::stop;
 
         assertThatThrownBy(() -> forwarder.handleBatch(batch("a"), confirmed))
@@ -97,17 +97,17 @@ class BatchForwarderTest {
     }
 
     /// @param presences the broker's answers about a row's topic, one after the other; the last one stays
-    private BatchForwarder forwarder(Topics.Presence... presences) {
+    private BatchForwarder forwarder(TopicLookup.Presence... presences) {
         var left = new ArrayDeque<>(List.of(presences));
         return new BatchForwarder(
                 wire,
-                new RowMapper(_ -> false),
+                new OutboxEventRouter(_ -> false),
                 topic -> topic.equals("outbox_quarantine")
-                        ? Topics.Presence.PRESENT
+                        ? TopicLookup.Presence.PRESENT
                         : left.size() > 1 ? left.poll() : left.element(),
                 new QuarantineRecords("outbox_quarantine", "orders"),
                 heard,
-                new Patience(Duration.ofNanos(1), Duration.ofMinutes(1), Duration.ofMillis(1)));
+                new ForwardingTimeouts(Duration.ofNanos(1), Duration.ofMinutes(1), Duration.ofMillis(1)));
     }
 
     private static List<RecordChangeEvent<SourceRecord>> batch(String... keys) {

@@ -19,7 +19,7 @@ final class Heard implements ForwardingListener {
     }
 
     @Override
-    public void quarantined(Refusal.Reason reason) {
+    public void quarantined(QuarantineCause.Reason reason) {
         events.add("quarantined " + reason);
     }
 

@@ -12,17 +12,17 @@ class KnownTopicsTest {
     private static final Duration TOPIC_PATIENCE = Duration.ofMinutes(1);
 
     private final List<String> questions = new ArrayList<>();
-    private Topics.Presence answer = Topics.Presence.PRESENT;
+    private TopicLookup.Presence answer = TopicLookup.Presence.PRESENT;
     private long nowNs;
 
     private final KnownTopics topics = new KnownTopics(
             topic -> {
                 questions.add(topic);
-                pass(Duration.ofSeconds(answer == Topics.Presence.ABSENT ? 20 : 0));
+                pass(Duration.ofSeconds(answer == TopicLookup.Presence.ABSENT ? 20 : 0));
                 return answer;
             },
             new Heard(),
-            new Patience(TOPIC_PATIENCE, Duration.ofMinutes(1), Duration.ofMillis(1)),
+            new ForwardingTimeouts(TOPIC_PATIENCE, Duration.ofMinutes(1), Duration.ofMillis(1)),
             () -> nowNs);
 
     @Test
@@ -41,7 +41,7 @@ class KnownTopicsTest {
         pass(Duration.ofMinutes(3));
         topics.contains("busy");
         pass(Duration.ofMinutes(3));
-        answer = Topics.Presence.ABSENT;
+        answer = TopicLookup.Presence.ABSENT;
 
         assertThat(topics.contains("busy")).isTrue();
         assertThat(topics.contains("idle")).isFalse();
@@ -51,7 +51,7 @@ class KnownTopicsTest {
     @Test
     @Timeout(10)
     void aMissingTopicIsWaitedForOnceAndFoundWhenItAppears() throws InterruptedException {
-        answer = Topics.Presence.ABSENT;
+        answer = TopicLookup.Presence.ABSENT;
         assertThat(topics.contains("missing")).isFalse();
         var asked = questions.size();
 
@@ -60,7 +60,7 @@ class KnownTopicsTest {
         }
         assertThat(questions).hasSize(asked + 100);
 
-        answer = Topics.Presence.PRESENT;
+        answer = TopicLookup.Presence.PRESENT;
         assertThat(topics.contains("missing")).isTrue();
     }
 

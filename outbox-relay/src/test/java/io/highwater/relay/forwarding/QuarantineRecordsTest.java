@@ -12,8 +12,8 @@ class QuarantineRecordsTest {
 
     @Test
     void theRecordCarriesTheRowAndTheReason() {
-        var record = records.record(new Refusal(
-                Refusal.Reason.INVALID_TOPIC,
+        var record = records.record(new QuarantineCause(
+                QuarantineCause.Reason.INVALID_TOPIC,
                 "not a topic",
                 Map.of("id", "i-1", "topic", "a b", "payload", "{}", "type", "OrderPlaced.v1")));
 
@@ -32,7 +32,8 @@ class QuarantineRecordsTest {
     void aPayloadThatWasTooLargeIsCutBetweenCharacters() {
         var payload = "x" + "ü".repeat(1_000_000);
 
-        var record = records.record(new Refusal(Refusal.Reason.TOO_LARGE, "", Map.of("payload", payload)));
+        var record =
+                records.record(new QuarantineCause(QuarantineCause.Reason.TOO_LARGE, "", Map.of("payload", payload)));
 
         assertThat(record.value()).hasSize(900_000 - 1);
         assertThat(payload).startsWith(new String(record.value(), UTF_8));
@@ -42,7 +43,7 @@ class QuarantineRecordsTest {
 
     @Test
     void theLargestHeadersAreCutOnlyInAnExcerpt() {
-        var refusal = new Refusal(Refusal.Reason.TOO_LARGE, "", Map.of("headers", "x".repeat(32_768)));
+        var refusal = new QuarantineCause(QuarantineCause.Reason.TOO_LARGE, "", Map.of("headers", "x".repeat(32_768)));
 
         var record = records.record(refusal);
         var excerpt = records.excerpt(refusal, record).orElseThrow();
@@ -54,7 +55,7 @@ class QuarantineRecordsTest {
 
     @Test
     void aRowOfWhichNothingCouldBeReadIsKeyedByItsSource() {
-        var record = records.record(new Refusal(Refusal.Reason.MALFORMED_ROW, "no id", Map.of()));
+        var record = records.record(new QuarantineCause(QuarantineCause.Reason.MALFORMED_ROW, "no id", Map.of()));
 
         assertThat(record.key()).isEqualTo("orders".getBytes(UTF_8));
         assertThat(record.value()).isEmpty();

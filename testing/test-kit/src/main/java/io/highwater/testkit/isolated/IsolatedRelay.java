@@ -41,9 +41,11 @@ final class IsolatedRelay implements RunningRelay {
         this.clients = clients;
         try {
             settings = settings(folder);
-            new SourceDatabase(settings.enabledSources().getFirst()).obstacle().ifPresent(obstacle -> {
-                throw new IllegalStateException("The relay cannot start: " + obstacle);
-            });
+            new SourceDatabase(settings.enabledSources().getFirst())
+                    .waitReason()
+                    .ifPresent(waitReason -> {
+                        throw new IllegalStateException("The relay cannot start: " + waitReason);
+                    });
             outbox.dropUnusedSlots();
         } catch (RuntimeException failed) {
             outbox.close();

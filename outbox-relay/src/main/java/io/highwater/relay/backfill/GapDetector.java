@@ -1,0 +1,172 @@
+package io.highwater.relay.backfill;
+
+import io.highwater.relay.continuity.CheckpointTracker;
+import io.highwater.relay.continuity.SourceOffset;
+import io.highwater.relay.continuity.StartMode;
+import io.highwater.relay.continuity.WalHistory;
+import io.highwater.relay.forwarding.ForwardingFailedException;
+import io.highwater.relay.forwarding.OutboxEventRouter;
+import io.highwater.relay.lease.SlotLease;
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.Prerequisites;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceDatabase;
+import io.highwater.relay.source.SourceNotReadyException;
+import io.highwater.relay.source.Table;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/// Sees to it that one engine run leaves no row out: it chooses the [StartMode], and asks the catalog before each
+/// batch. It asks in the session of the lease, so no batch begins without that.
+///
+/// Thread-safety: opened on the source's loop, then owned by the engine's thread.
+public final class GapDetector implements AutoCloseable {
+    /// Records of a heal's topics; about 5 MB.
+    private static final int LOOK_AHEAD = 50_000;
+
+    private final Source source;
+    private final OutboxCatalog catalog;
+    private final Table table;
+    private final StartMode start;
+    private final CheckpointTracker checkpoints;
+    private final BackfillListener listener;
+
+    /// Only while a heal reads the table.
+    private @Nullable BackfillDeduplicator sentRows;
+
+    private GapDetector(
+            Source source,
+            OutboxCatalog catalog,
+            Table table,
+            StartMode start,
+            CheckpointTracker checkpoints,
+            BackfillListener listener) {
+        this.source = source;
+        this.catalog = catalog;
+        this.table = table;
+        this.start = start;
+        this.checkpoints = checkpoints;
+        this.listener = listener;
+    }
+
+    /// Drops the slot if the table must be read: only a new slot begins exactly where that reading ends.
+    ///
+    /// @param stored   the position that the engine will find
+    /// @param canDrain see [StartMode#decide]
+    public static GapDetector open(
+            Source source,
+            RelaySettings settings,
+            SlotLease lease,
+            BackfillListener listener,
+            Optional<SourceOffset> stored,
+            boolean canDrain)
+            throws SQLException, SourceNotReadyException {
+        var session = lease.session();
+        var catalog = new OutboxCatalog(source, session);
+        var table = Table.find(session, source.table())
+                .orElseThrow(() ->
+                        new SourceNotReadyException(Link.OUTBOX, "table %s does not exist".formatted(source.table())));
+        var snapshot = catalog.snapshot(table.oid());
+        var confirmedLsn = catalog.confirmedLsn();
+        var history = stored.isPresent() && confirmedLsn.isPresent()
+                ? new SlotHistory(source, stored.get()).find(confirmedLsn.getAsLong(), snapshot.walEnd())
+                : WalHistory.UNKNOWN;
+        var start = StartMode.decide(stored, catalog.identity(table.oid(), snapshot), confirmedLsn, history, canDrain);
+        var readsTable = start instanceof StartMode.Snapshot || start instanceof StartMode.Backfill;
+        // After the look, so that the run never takes a broken publication for the right one.
+        var missing = new Prerequisites(source, session).firstMissing(!readsTable);
+        if (missing.isPresent()) {
+            throw new SourceNotReadyException(Link.OUTBOX, missing.get());
+        }
+        if (!readsTable) {
+            SourceDatabase.heartbeat(session);
+        } else if (confirmedLsn.isPresent()) {
+            new SourceDatabase(source).dropSlot(session);
+        }
+        var gapDetector =
+                new GapDetector(source, catalog, table, start, new CheckpointTracker(start, snapshot), listener);
+        if (start instanceof StartMode.Backfill(var _, var gap)) {
+            listener.backfillStarted(gap);
+            var followsBackfill = gap == StartMode.Gap.SNAPSHOT_INTERRUPTED;
+            gapDetector.sentRows =
+                    new BackfillDeduplicator(new KafkaSentRecordReader(source, settings), LOOK_AHEAD, followsBackfill);
+        }
+        return gapDetector;
+    }
+
+    public Table table() {
+        return table;
+    }
+
+    /// The query for the rows that a snapshot reads, oldest first. Rows of one time come as they were written.
+    public String snapshotQuery() {
+        var xid = start.checkpoint().sentBelowXid().orElse(0);
+        var rows = xid == 0 ? "SELECT o.* FROM %s o".formatted(table.sql()) : unprovedRows(xid);
+        return rows + " ORDER BY o.created_at, age(o.xmin) DESC, o.cmin::text::bigint, o.ctid";
+    }
+
+    /// With the later rows of their keys, which may have to follow them once more.
+    private String unprovedRows(long sentBelowXid) {
+        return """
+            SELECT o.* FROM %1$s o LEFT JOIN (SELECT topic, message_key, min(created_at) AS since FROM %1$s
+                WHERE age(xmin) <= age('%2$s'::xid) GROUP BY topic, message_key) unproved USING (topic, message_key)
+            WHERE age(o.xmin) <= age('%2$s'::xid) OR o.created_at >= unproved.since\
+            """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL);
+    }
+
+    /// Leaves out the rows of a heal that are in their topics.
+    public OutboxEventRouter router() {
+        return new OutboxEventRouter(row -> sentRows != null && sentRows.contains(row));
+    }
+
+    /// Adds to the position of each event what it proves.
+    ///
+    /// @throws ForwardingFailedException if the events must not be sent
+    @SuppressWarnings("unchecked") // The connector gives every event a HashMap.
+    public void admit(List<SourceRecord> events) {
+        listener.checksCatalog();
+        try {
+            if (!checkpoints.admits(catalog.snapshot(table.oid()))) {
+                throw new ForwardingFailedException(
+                        "publication %s or table %s was changed".formatted(source.publication(), source.table()));
+            }
+        } catch (SQLException failed) {
+            throw new ForwardingFailedException(
+                    "database cannot be reached, or has ended the lease: " + SourceDatabase.firstLine(failed), failed);
+        }
+        for (var event : events) {
+            var fields = (Map<String, Object>) event.sourceOffset();
+            fields.putAll(checkpoints.at(new SourceOffset(fields)).fields());
+        }
+    }
+
+    /// The admitted events are in the log.
+    ///
+    /// @throws ForwardingFailedException if the run has done its part
+    public void sent() {
+        checkpoints.completeUpTo().ifPresent(time -> {
+            endBackfill();
+            listener.completeUpTo(time);
+        });
+        if (checkpoints.isDrained()) {
+            throw new ForwardingFailedException("table %s was replaced".formatted(source.table()));
+        }
+    }
+
+    @Override
+    public void close() {
+        endBackfill();
+    }
+
+    private void endBackfill() {
+        if (sentRows != null) {
+            sentRows.close();
+            sentRows = null;
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/// Asks the database what `continuity` needs to know, and fills a gap from the table.
-@NullMarked
-package io.highwater.relay.healing;
-
-import org.jspecify.annotations.NullMarked;

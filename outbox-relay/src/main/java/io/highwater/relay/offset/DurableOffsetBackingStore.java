@@ -1,0 +1,88 @@
+package io.highwater.relay.offset;
+
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.apache.kafka.connect.runtime.WorkerConfig;
+import org.apache.kafka.connect.storage.MemoryOffsetBackingStore;
+import org.apache.kafka.connect.util.Callback;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The engine's position, kept in a {@link OffsetFile}. Made by the engine through reflection, hence public with a
+/// constructor without arguments.
+public final class DurableOffsetBackingStore extends MemoryOffsetBackingStore {
+    private static final Logger LOG = LoggerFactory.getLogger(DurableOffsetBackingStore.class);
+
+    /// The engine's setting that names the file.
+    public static final String FILE = "highwater.offsets.file";
+
+    private @Nullable OffsetFile file;
+    private boolean failing;
+
+    @Override
+    public void configure(WorkerConfig config) {
+        super.configure(config);
+        file = new OffsetFile(
+                Path.of(Objects.requireNonNull(config.originalsStrings().get(FILE), FILE)));
+    }
+
+    @Override
+    public synchronized void start() {
+        super.start();
+        data = file().read().orElseGet(HashMap::new);
+    }
+
+    /// Answers before the file is written, so that no row waits for the disk. {@link #get} is answered after it, in
+    /// its turn, with what the file says: the database is never told of a position that a crash could take back.
+    @Override
+    public Future<Void> set(Map<ByteBuffer, ByteBuffer> values, Callback<Void> callback) {
+        var _ = executor.submit(() -> {
+            var next = new HashMap<>(data);
+            next.putAll(values);
+            try {
+                if (!next.equals(data)) {
+                    file().write(next);
+                    data = next;
+                }
+                failing = false;
+                callback.onCompletion(null, null);
+            } catch (UncheckedIOException failed) {
+                logFailure(failed);
+                callback.onCompletion(failed, null);
+            }
+        });
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private void logFailure(UncheckedIOException failed) {
+        if (!failing) {
+            failing = true;
+            LOG.atWarn()
+                    .addKeyValue("error", failed.getMessage())
+                    .addKeyValue("cause", failed.getCause())
+                    .log(
+                            "{} ({}); PostgreSQL keeps its log until a retry succeeds, and a crash repeats the rows"
+                                    + " since then",
+                            failed.getMessage(),
+                            String.valueOf(failed.getCause()));
+        }
+    }
+
+    private OffsetFile file() {
+        return Objects.requireNonNull(file, "not configured");
+    }
+
+    /// Asked only by a Connect worker's REST API, which an embedded engine does not have.
+    @Override
+    public Set<Map<String, Object>> connectorPartitions(String connector) {
+        return Set.of();
+    }
+}

@@ -1,0 +1,37 @@
+package io.highwater.relay.offset;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.utils.Utils;
+
+/// Finds a partition that shares its leader with a record. A wrong guess, after a new leader or with another
+/// partitioner than the default, costs only requests.
+///
+/// @param partitionsOf the partitions of a topic, as the producer knows them
+public record OffsetPartitioner(Function<String, List<PartitionInfo>> partitionsOf) {
+    /// A partition of `topic`; the first one if none has that leader.
+    public int beside(ProducerRecord<byte[], byte[]> record, String topic) {
+        return leaderOf(record)
+                .flatMap(leader -> partitionsOf.apply(topic).stream()
+                        .filter(partition -> leader.equals(partition.leader()))
+                        .map(PartitionInfo::partition)
+                        .min(Integer::compare))
+                .orElse(0);
+    }
+
+    private Optional<Node> leaderOf(ProducerRecord<byte[], byte[]> record) {
+        var partitions = partitionsOf.apply(record.topic());
+        if (record.key() == null || partitions.isEmpty()) {
+            return Optional.empty();
+        }
+        var index = Utils.toPositive(Utils.murmur2(record.key())) % partitions.size();
+        return partitions.stream()
+                .filter(partition -> partition.partition() == index)
+                .findAny()
+                .map(PartitionInfo::leader);
+    }
+}

@@ -1,0 +1,248 @@
+package io.highwater.relay.offset;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.relay.lease.Claim;
+import io.highwater.relay.lease.SourceIdentity;
+import io.highwater.relay.source.KafkaClients;
+import io.highwater.relay.source.RetainedTopics;
+import io.highwater.relay.source.Source;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/// Where the positions of all sources are in a cluster that has transactions: a compacted topic, written to in the
+/// transactions of the rows. Keys and values are the engine's own JSON, as in its {@link OffsetFile}.
+///
+/// A header names the [SourceIdentity] of a position, so the newest one of a source is the [Claim] to its name.
+///
+/// A position goes to a partition on the broker of its rows, so it costs no request of its own. Its number says which
+/// one is the newest. A relay that knows no numbers writes to the first partition: such a position is the newest, and
+/// is written again with a number before any other.
+///
+/// Thread-safety: {@link #record} belongs to the engine's thread.
+public final class OffsetTopic {
+    /// With the prefix of internal topics, so that no row can name it and no copy of a cluster contains it.
+    public static final String NAME = "__outbox_positions";
+
+    private static final int FIRST_PARTITION = 0;
+    /// A start reads all of them, and fails while one has no leader.
+    private static final int MOST_PARTITIONS = 6;
+    private static final byte[] NONE = {};
+    private static final String SERVER = "hw_database";
+    private static final String OWNER = "hw_owner";
+    private static final String SEQUENCE = "hw_sequence";
+
+    /// Without compaction, the position of a quiet source would be deleted one day.
+    private static final Map<String, String> NEEDED = Map.of("cleanup.policy", "compact");
+
+    /// A start reads everything that is not compacted yet, and the last segment never is.
+    private static final Map<String, String> PREFERRED_CONFIG =
+            Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(8 * 1024 * 1024));
+
+    /// Another source's transaction may be open in the topic, and hides what comes after it until it times out.
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final int LOOKS_FOR_NEW_TOPIC = 50;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+
+    private final Source source;
+    private final SourceIdentity owner;
+    private final Map<String, Object> client;
+    private final JsonConverter json = new JsonConverter();
+    /// The number of the last position.
+    private long sequence;
+
+    public OffsetTopic(Source source, SourceIdentity owner, Map<String, Object> client) {
+        this.source = source;
+        this.owner = owner;
+        this.client = client;
+        json.configure(Map.of("schemas.enable", "false"), false);
+    }
+
+    /// Says that everything up to this row has been sent.
+    public ProducerRecord<byte[], byte[]> record(int partition, SourceRecord last) {
+        return record(partition, key(last.sourcePartition()), json.fromConnectData(NAME, null, last.sourceOffset()));
+    }
+
+    private ProducerRecord<byte[], byte[]> record(int partition, byte[] key, byte[] position) {
+        var record = new ProducerRecord<>(NAME, partition, key, position);
+        record.headers().add(SERVER, owner.server().getBytes(UTF_8));
+        record.headers().add(OWNER, owner.text().getBytes(UTF_8));
+        sequence++;
+        record.headers().add(SEQUENCE, Long.toString(sequence).getBytes(UTF_8));
+        return record;
+    }
+
+    /// Under which the engine keeps the position of this source.
+    public byte[] key() {
+        return key(Map.of("server", source.name()));
+    }
+
+    private byte[] key(Map<String, ?> partition) {
+        return json.fromConnectData(NAME, null, List.of(source.slot(), partition));
+    }
+
+    public boolean exists(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listTopics().names().get().contains(NAME);
+    }
+
+    /// Managed clusters refuse settings of a topic that they reserve for themselves, or values that are too small for
+    /// them. Then the topic does without.
+    public void create(Admin admin) throws ExecutionException, InterruptedException {
+        if (exists(admin)) {
+            return;
+        }
+        var brokers = admin.describeCluster().nodes().get().size();
+        try {
+            RetainedTopics.create(admin, NAME, Math.clamp(brokers, 1, MOST_PARTITIONS), PREFERRED_CONFIG);
+        } catch (ExecutionException failed) {
+            if (!RetainedTopics.isAboutSettings(failed.getCause())) {
+                throw failed;
+            }
+            RetainedTopics.create(admin, NAME, 1, NEEDED);
+        }
+    }
+
+    /// What the topic holds for the source.
+    ///
+    /// @param position   may be another owner's
+    /// @param sequence   the highest number of a position
+    /// @param isNumbered false if the newest position has no number
+    public record Stored(Optional<Claim> claim, Optional<ByteBuffer> position, long sequence, boolean isNumbered) {}
+
+    /// @param isolation a committed reading waits for open transactions
+    public Stored read(Admin admin, IsolationLevel isolation) throws ExecutionException, InterruptedException {
+        var records = lastRecords(admin, isolation);
+        var newest = records.stream()
+                .max(Comparator.comparingLong(record -> sequenceOf(record).orElse(Long.MAX_VALUE)));
+        return new Stored(
+                newest.map(record -> new Claim(ownerOf(record), Instant.ofEpochMilli(record.timestamp()))),
+                newest.filter(record -> Arrays.equals(record.key(), key()))
+                        .map(ConsumerRecord::value)
+                        .filter(value -> value.length > 0)
+                        .map(ByteBuffer::wrap),
+                records.stream()
+                        .flatMapToLong(record -> sequenceOf(record).stream())
+                        .max()
+                        .orElse(0),
+                newest.stream().allMatch(record -> sequenceOf(record).isPresent()));
+    }
+
+    /// Takes over the claim. Only then may positions be written, as their numbers go on from those that are there.
+    ///
+    /// @param stored committed, and read after `producer` has fenced the earlier writer for this source
+    public OffsetResolver.InCluster continueFrom(Stored stored, Producer<byte[], byte[]> producer) {
+        sequence = stored.sequence();
+        var found = stored.position();
+        var cluster = new OffsetResolver.InCluster() {
+            @Override
+            public Optional<ByteBuffer> read() {
+                return found;
+            }
+
+            @Override
+            public void write(Optional<ByteBuffer> position) {
+                producer.beginTransaction();
+                var _ = producer.send(record(
+                        FIRST_PARTITION, key(), position.map(ByteBuffer::array).orElse(NONE)));
+                producer.commitTransaction();
+            }
+        };
+        if (!stored.isNumbered()
+                || stored.claim().filter(claim -> !claim.owner().equals(owner)).isPresent()) {
+            cluster.write(found);
+        }
+        return cluster;
+    }
+
+    private static OptionalLong sequenceOf(ConsumerRecord<byte[], byte[]> record) {
+        return header(record, SEQUENCE).stream().mapToLong(Long::parseLong).findAny();
+    }
+
+    /// A position without an owner names only its server.
+    private SourceIdentity ownerOf(ConsumerRecord<byte[], byte[]> record) {
+        return header(record, OWNER)
+                .map(SourceIdentity::parse)
+                .orElseGet(() -> new SourceIdentity(
+                        header(record, SERVER).orElse(""), owner.started(), owner.slot(), owner.database()));
+    }
+
+    private static Optional<String> header(ConsumerRecord<byte[], byte[]> record, String name) {
+        return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> new String(header.value(), UTF_8));
+    }
+
+    /// Whether it claims this source's name, for whichever slot.
+    private boolean claimsName(ConsumerRecord<byte[], byte[]> record) {
+        return record.headers().lastHeader(OWNER) != null
+                && new String(record.key(), UTF_8).endsWith(":\"" + source.name() + "\"}]");
+    }
+
+    /// This source's last record in each partition that has one.
+    private Collection<ConsumerRecord<byte[], byte[]>> lastRecords(Admin admin, IsolationLevel isolation)
+            throws ExecutionException, InterruptedException {
+        var ends = ends(admin);
+        var settings = new HashMap<>(client);
+        settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+        settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
+        settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "relay-positions-" + source.name());
+        // Closing waits for the fetches at partitions that were read to their end.
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
+        var key = key();
+        var found = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();
+        try (var consumer = new KafkaConsumer<byte[], byte[]>(settings)) {
+            consumer.assign(ends.keySet());
+            consumer.seekToBeginning(ends.keySet());
+            while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+                if (System.nanoTime() > deadline) {
+                    throw new TimeoutException("%s cannot be read to its end".formatted(NAME));
+                }
+                for (var record : consumer.poll(Duration.ofMillis(100))) {
+                    if (Arrays.equals(record.key(), key) || claimsName(record)) {
+                        found.put(record.partition(), record);
+                    }
+                }
+            }
+        }
+        return found.values();
+    }
+
+    /// The broker that is asked may hear of a new topic a moment later than the one that created it.
+    private static Map<TopicPartition, Long> ends(Admin admin) throws ExecutionException, InterruptedException {
+        for (var attempt = 1; ; attempt++) {
+            try {
+                return KafkaClients.highWatermarks(admin, NAME);
+            } catch (ExecutionException failed) {
+                if (attempt == LOOKS_FOR_NEW_TOPIC
+                        || !(failed.getCause() instanceof UnknownTopicOrPartitionException)) {
+                    throw failed;
+                }
+                Thread.sleep(BETWEEN_LOOKS);
+            }
+        }
+    }
+}

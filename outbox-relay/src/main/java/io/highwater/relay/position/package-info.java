@@ -1,5 +1,0 @@
-/// How far the rows of a source were sent: kept in a file and, with transactions, in the cluster.
-@NullMarked
-package io.highwater.relay.position;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,16 @@
+package io.highwater.relay.source;
+
+/// No engine can start until an [WaitReason] is gone.
+public final class SourceNotReadyException extends Exception {
+    private final Link link;
+
+    /// @param what one sentence for the person on call
+    public SourceNotReadyException(Link link, String what) {
+        super(what);
+        this.link = link;
+    }
+
+    public WaitReason waitReason() {
+        return new WaitReason(link, String.valueOf(getMessage()));
+    }
+}

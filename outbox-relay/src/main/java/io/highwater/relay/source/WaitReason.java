@@ -1,0 +1,13 @@
+package io.highwater.relay.source;
+
+import org.jspecify.annotations.Nullable;
+/// What keeps the rows of a source from flowing.
+///
+/// @param what one sentence for the person on call
+/// @param missingTopic set at the link `TOPIC`
+
+public record WaitReason(Link link, String what, @Nullable String missingTopic) {
+    public WaitReason(Link link, String what) {
+        this(link, what, null);
+    }
+}

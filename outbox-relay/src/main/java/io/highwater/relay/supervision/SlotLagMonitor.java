@@ -1,0 +1,124 @@
+package io.highwater.relay.supervision;
+
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.SourceDatabase;
+import io.highwater.relay.supervision.EngineSupervisor.State;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches how much write-ahead log a source's slot keeps. It keeps its connection, as opening one costs both sides
+/// more than all its questions.
+///
+/// Thread-safety: none; owned by the source's loop. Every call blocks for a few seconds at most.
+final class SlotLagMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SlotLagMonitor.class);
+
+    /// Bytes of log that a slot may keep for nothing.
+    private static final long WORTH_A_HEARTBEAT = 256 * 1024;
+
+    /// The outbox drops its old days only when the slot has confirmed what came after them.
+    private static final int MOST_SKIPPED_HEARTBEATS = 12;
+
+    /// Without `pg_read_all_stats`, the begin of another role's transaction is hidden. It is older than our own wait.
+    private static final String BLOCKER = """
+        SELECT (SELECT CASE WHEN blocker.pid = 0 THEN 'a prepared transaction; see pg_prepared_xacts'
+                ELSE format('the open transaction of pid %s, user %s, in database %s, which is %s s old',
+                    blocker.pid, other.usename, other.datname,
+                    coalesce(floor(extract(epoch FROM now() - other.xact_start))::text,
+                        'at least ' || floor(extract(epoch FROM now() - own.backend_start)))) END
+            FROM pg_replication_slots JOIN pg_stat_activity own ON own.pid = active_pid
+                CROSS JOIN unnest(pg_blocking_pids(active_pid)) AS blocker (pid)
+                LEFT JOIN pg_stat_activity other ON other.pid = blocker.pid
+            WHERE slot_name = ':slot' LIMIT 1)\
+        """;
+
+    private final Source source;
+    private final SourceDatabase database;
+    private final SourceStatusReporter report;
+    private @Nullable Connection connection;
+    private int skippedHeartbeats;
+
+    SlotLagMonitor(Source source, SourceStatusReporter report) {
+        this.source = source;
+        this.database = new SourceDatabase(source);
+        this.report = report;
+    }
+
+    void poll() {
+        try {
+            report.databaseAnswers(
+                    lagBytes(), report.state() instanceof State.Streaming ? Optional.empty() : blocker());
+        } catch (SQLException failed) {
+            close();
+            report.databaseFails(database.explain(failed));
+            debug(failed, "the slot's lag is unknown");
+        }
+    }
+
+    /// A source without new rows confirms nothing by itself, and the slot would keep what all databases of the server
+    /// write. Each message is more log for every other source, so a little log is released only now and then.
+    void advanceIdleSlot() {
+        var lag = report.status().lagBytes();
+        if (!(report.state() instanceof State.Streaming) || lag == null || lag == 0) {
+            return;
+        }
+        if (lag < WORTH_A_HEARTBEAT && ++skippedHeartbeats < MOST_SKIPPED_HEARTBEATS) {
+            return;
+        }
+        skippedHeartbeats = 0;
+        try {
+            SourceDatabase.heartbeat(connection());
+        } catch (SQLException failed) {
+            close();
+            debug(failed, "the heartbeat cannot be written");
+        }
+    }
+
+    /// Bytes of write-ahead log between the server's end and what the slot has confirmed; empty if there is no slot.
+    private OptionalLong lagBytes() throws SQLException {
+        var lag = Long.parseLong(ask("SELECT coalesce((SELECT pg_wal_lsn_diff(pg_current_wal_lsn(),"
+                + " confirmed_flush_lsn)::bigint FROM pg_replication_slots WHERE slot_name = '%s'), -1)"
+                        .formatted(source.slot())));
+        return lag < 0 ? OptionalLong.empty() : OptionalLong.of(lag);
+    }
+
+    /// The transaction that keeps the slot from being created, in one sentence. It can be in any database.
+    private Optional<String> blocker() throws SQLException {
+        return Optional.of(ask(BLOCKER.replace(":slot", source.slot())))
+                .filter(blocker -> !blocker.isEmpty())
+                .map(blocker -> "the creation of slot %s waits for %s".formatted(source.slot(), blocker));
+    }
+
+    private String ask(String query) throws SQLException {
+        return SourceDatabase.text(connection(), query);
+    }
+
+    private Connection connection() throws SQLException {
+        if (connection == null) {
+            connection = database.connect();
+        }
+        return connection;
+    }
+
+    /// The next question opens a new connection.
+    @Override
+    public void close() {
+        try (var _ = connection) {
+            connection = null;
+        } catch (SQLException failed) {
+            debug(failed, "the connection did not close cleanly");
+        }
+    }
+
+    private void debug(SQLException failed, String message) {
+        LOG.atDebug()
+                .addKeyValue("source", source.name())
+                .addKeyValue("error", failed.getMessage())
+                .log(message);
+    }
+}

@@ -1,0 +1,194 @@
+package io.highwater.relay.supervision;
+
+import io.highwater.relay.backfill.BackfillListener;
+import io.highwater.relay.continuity.StartMode;
+import io.highwater.relay.forwarding.ForwardingListener;
+import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.relay.forwarding.QuarantineCause;
+import io.highwater.relay.source.Link;
+import io.highwater.relay.source.Source;
+import io.highwater.relay.source.WaitReason;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What has become of one source's rows, over all of its engines: the numbers behind the endpoint and the metrics.
+/// Written by the engine's thread, read by any.
+final class SourceMetrics implements ForwardingListener, BackfillListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceMetrics.class);
+
+    private final Source source;
+    private final Clock clock;
+    private final MeterRegistry meters;
+    private final RowSpans spans;
+    private final Counter sentRows;
+    private final Counter slotBackfills;
+    private final Counter backfills;
+    private final Counter catalogChecks;
+    private final Timer delivery;
+    private final AtomicLong quarantinedRows = new AtomicLong();
+    private volatile @Nullable Instant oldestPending;
+    private volatile @Nullable Instant lastSentAt;
+    private volatile @Nullable WaitReason waiting;
+    private volatile @Nullable Instant completeUpTo;
+
+    SourceMetrics(Source source, Clock clock, MeterRegistry meters, RowSpans spans) {
+        this.source = source;
+        this.clock = clock;
+        this.meters = meters;
+        this.spans = spans;
+        this.sentRows = Counter.builder("highwater.relay.sent")
+                .description("Outbox rows that the broker has acknowledged, repeats included")
+                .tag("source", source.name())
+                .register(meters);
+        this.slotBackfills = Counter.builder("highwater.relay.slot.heals")
+                .description("Lost replication slots that were answered by reading the table")
+                .tag("source", source.name())
+                .register(meters);
+        this.backfills = Counter.builder("highwater.relay.heals")
+                .description("Possible gaps in the stream, of any cause, that were answered by reading the table")
+                .tag("source", source.name())
+                .register(meters);
+        this.catalogChecks = Counter.builder("highwater.relay.catalog.checks")
+                .description("Queries that check the publication, one before each batch")
+                .tag("source", source.name())
+                .register(meters);
+        this.delivery = Timer.builder("highwater.relay.delivery")
+                .description("From the writing of a row to its acknowledgement by the broker")
+                .tag("source", source.name())
+                .register(meters);
+    }
+
+    @Override
+    public void checksCatalog() {
+        catalogChecks.increment();
+    }
+
+    @Override
+    public void sent(OutboxRow row) {
+        sent(row.created());
+        spans.sent(row, clock.instant());
+    }
+
+    @Override
+    public void sent(Instant created) {
+        var now = clock.instant();
+        sentRows.increment();
+        delivery.record(Duration.between(created, now));
+        lastSentAt = now;
+    }
+
+    @Override
+    public void quarantined(QuarantineCause.Reason reason) {
+        quarantinedRows.incrementAndGet();
+        Counter.builder("highwater.relay.quarantined")
+                .description("Outbox rows that could not be sent and were quarantined")
+                .tag("source", source.name())
+                .tag("reason", reason.name())
+                .register(meters)
+                .increment();
+    }
+
+    @Override
+    public void pending(Instant oldest) {
+        oldestPending = oldest;
+    }
+
+    @Override
+    public void settled() {
+        oldestPending = null;
+    }
+
+    @Override
+    public void waits(String reason) {
+        waits(new WaitReason(Link.BROKER, reason));
+    }
+
+    @Override
+    public void waitsForTopic(String topic) {
+        waits(new WaitReason(Link.TOPIC, "topic %s does not exist".formatted(topic), topic));
+    }
+
+    private void waits(WaitReason waitReason) {
+        if (waiting == null) {
+            LOG.atWarn()
+                    .addKeyValue("source", source.name())
+                    .addKeyValue("error", waitReason.what())
+                    .log("{}: delivery is blocked: {}", source.name(), waitReason.what());
+        }
+        waiting = waitReason;
+    }
+
+    @Override
+    public void resumes() {
+        if (waiting != null) {
+            LOG.atInfo().addKeyValue("source", source.name()).log("{}: delivery resumed", source.name());
+            waiting = null;
+        }
+    }
+
+    /// The engine is gone, and with it its batch in flight.
+    void engineEnded() {
+        oldestPending = null;
+        waiting = null;
+    }
+
+    @Override
+    public void backfillStarted(StartMode.Gap gap) {
+        backfills.increment();
+        if (gap == StartMode.Gap.SLOT_GONE) {
+            slotBackfills.increment();
+        }
+        LOG.atWarn()
+                .addKeyValue("source", source.name())
+                .addKeyValue("slot", source.slot())
+                .log("{}: {}; the rows that may be missing are read from the table", source.name(), gap.text());
+    }
+
+    long backfills() {
+        return (long) backfills.count();
+    }
+
+    @Override
+    public void completeUpTo(Instant time) {
+        completeUpTo = time;
+    }
+
+    @Nullable
+    Instant completeUpTo() {
+        return completeUpTo;
+    }
+
+    long sent() {
+        return (long) sentRows.count();
+    }
+
+    long quarantined() {
+        return quarantinedRows.get();
+    }
+
+    @Nullable
+    Instant lastSentAt() {
+        return lastSentAt;
+    }
+
+    @Nullable
+    WaitReason waiting() {
+        return waiting;
+    }
+
+    /// Age of the oldest unacknowledged row, 0 when there is none.
+    long lagSeconds() {
+        var oldest = oldestPending;
+        return oldest == null
+                ? 0
+                : Math.max(0, Duration.between(oldest, clock.instant()).toSeconds());
+    }
+}
