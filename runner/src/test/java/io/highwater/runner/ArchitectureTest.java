@@ -89,7 +89,8 @@ class ArchitectureTest {
     void theDecisionsArePure() {
         noClasses()
                 .that()
-                .haveNameMatching(".*[.](Progress|Disturbances|SharePlan|TimeOrder|Arrangement|rules[.].*)([$].*)?")
+                .haveNameMatching(
+                        ".*[.](StartupProgress|FaultSchedule|ReassignmentPlan|LineSorter|ProcessLayout|rules[.].*)([$].*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.io..", "java.nio..", "java.net..", "java.sql..", "org.apache.kafka.clients..")

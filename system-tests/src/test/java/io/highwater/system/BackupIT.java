@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.kafka.Backlog;
 import io.highwater.runner.directory.Addresses;
-import io.highwater.runner.reconcile.Reconcile;
+import io.highwater.runner.reconcile.Reconciler;
 import io.highwater.runner.topology.ShopServices;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -209,8 +209,8 @@ class BackupIT {
         assertThat(load.get()).isTrue();
     }
 
-    private Reconcile reconcile(Addresses services) {
-        return new Reconcile(
+    private Reconciler reconcile(Addresses services) {
+        return new Reconciler(
                 services.with(services().token()),
                 PLATFORM.kafka(),
                 TIMEOUT,

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class LightPlatformIT {
             String second = shop.place("bob", "book", 1);
             killInTheConsole(platform);
             platform.runner(PATIENCE, "down");
-            assertThat(platform.log(Arrangement.HOST)).doesNotContain("cannot start");
+            assertThat(platform.log(ProcessLayout.HOST)).doesNotContain("cannot start");
 
             added.remove();
             // Only what an order needs, to start sooner.
@@ -102,7 +102,7 @@ class LightPlatformIT {
                             ShopServices.DEAD_LETTER_WORKER));
             assertThat(platform.directory().processes())
                     .contains(ShopServices.ORDER)
-                    .doesNotContain(Arrangement.HOST);
+                    .doesNotContain(ProcessLayout.HOST);
             assertThat(shop.client().order(first)).isEqualTo(shipped);
             assertThat(history.of(first)).isNotEmpty().isEqualTo(events);
             // Its saga may have given up meanwhile.
@@ -166,8 +166,8 @@ class LightPlatformIT {
     }
 
     private static void killInTheConsole(Platform platform) throws IOException, InterruptedException {
-        ProcessHandle host = platform.directory().handle(Arrangement.HOST).orElseThrow();
-        String kill = "/break/%s/kill?pid=%s".formatted(Arrangement.HOST, host.pid());
+        ProcessHandle host = platform.directory().handle(ProcessLayout.HOST).orElseThrow();
+        String kill = "/break/%s/kill?pid=%s".formatted(ProcessLayout.HOST, host.pid());
 
         assertThat(platform.ask(Ports.CONSOLE, "POST", kill + "&keepDown=true").statusCode())
                 .isEqualTo(409);

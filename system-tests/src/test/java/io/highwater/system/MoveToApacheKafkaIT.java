@@ -3,8 +3,8 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.chaos.Customers;
-import io.highwater.runner.chaos.Promises;
+import io.highwater.runner.chaos.InvariantChecker;
+import io.highwater.runner.chaos.OrderWorkload;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.time.Duration;
@@ -34,10 +34,10 @@ class MoveToApacheKafkaIT {
                 var platform = Platform.startOn(new BundledBrokers(), data.resolve("platform"), PORT_OFFSET);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var shop = Shop.of(platform).client();
-            var promises = new Promises(shop, Map.of("bootstrap.servers", kafka.bootstrapServers()));
-            var customers = new Customers(shop, RUN);
+            var checker = new InvariantChecker(shop, Map.of("bootstrap.servers", kafka.bootstrapServers()));
+            var customers = new OrderWorkload(shop, RUN);
             customers.moveIn(RUN);
-            promises.open();
+            checker.open();
             var ordering = threads.submit(() -> {
                 customers.orderUntil(Instant.now().plus(DURATION), ORDERS_A_SECOND);
                 return true;
@@ -62,7 +62,7 @@ class MoveToApacheKafkaIT {
             assertThat(move.exitCode()).as(move.output()).isZero();
             System.out.println(move.output());
             assertThat(ordering.get()).isTrue();
-            assertThat(promises.check(customers.placed(), customers.names()))
+            assertThat(checker.check(customers.placed(), customers.names()))
                     .allSatisfy(verdict -> assertThat(verdict.complaints())
                             .as(verdict.promise())
                             .isEmpty());

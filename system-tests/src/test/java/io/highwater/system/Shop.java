@@ -3,7 +3,7 @@ package io.highwater.system;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.demo.Retry;
 import io.highwater.runner.demo.ShopClient;
 import io.highwater.runner.directory.Addresses;
 import java.time.Duration;
@@ -22,7 +22,7 @@ record Shop(ShopClient client) {
     /// Returns the id of the accepted order.
     String place(String user, String sku, int quantity) throws InterruptedException {
         var key = UUID.randomUUID();
-        return new Persistence(PATIENCE).ask(() -> client.placeOrder(user, sku, quantity, key));
+        return new Retry(PATIENCE).ask(() -> client.placeOrder(user, sku, quantity, key));
     }
 
     /// Returns the order once its status is `SHIPPED`, `REJECTED` or whatever is waited for.

@@ -1,12 +1,12 @@
 package io.highwater.runner.chaos;
 
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.log.FileTailer;
 import io.highwater.runner.log.LineParser;
-import io.highwater.runner.log.Tail;
 import io.highwater.runner.supervision.Signals;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ record DatabaseOutage(RunDirectory directory) {
     private static final long POLL_MS = 200;
 
     /// For each step. Orders wait meanwhile, and their sagas give up after some minutes.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// What a service logs when it misses its database.
     private static final String WAITING = "waiting for jdbc:";
@@ -27,7 +27,7 @@ record DatabaseOutage(RunDirectory directory) {
     ///
     /// @return false if the process did not get so far in time
     boolean restart(String process, ProcessHandle handle) throws InterruptedException {
-        var holds = new Holds(directory);
+        var holds = new ProcessControlFiles(directory);
         var onCtrlC = new Thread(() -> holds.release(Ports.POSTGRES));
         Runtime.getRuntime().addShutdownHook(onCtrlC);
         try {
@@ -45,10 +45,9 @@ record DatabaseOutage(RunDirectory directory) {
     }
 
     private boolean awaitComplaint(String process) throws InterruptedException {
-        var services =
-                process.equals(Arrangement.HOST) ? directory.arrangement().hosted() : List.of(process);
+        var services = process.equals(ProcessLayout.HOST) ? directory.layout().hosted() : List.of(process);
         var logs = services.stream()
-                .map(name -> Tail.fromNow(directory.log(name), new LineParser(name, Clock.systemUTC())))
+                .map(name -> FileTailer.fromNow(directory.log(name), new LineParser(name, Clock.systemUTC())))
                 .toList();
         return await(() -> logs.stream()
                 .flatMap(log -> log.newLines().stream())
@@ -56,7 +55,7 @@ record DatabaseOutage(RunDirectory directory) {
     }
 
     private static boolean await(BooleanSupplier condition) throws InterruptedException {
-        var end = Instant.now().plus(PATIENCE);
+        var end = Instant.now().plus(TIMEOUT);
         while (!condition.getAsBoolean()) {
             if (Instant.now().isAfter(end)) {
                 return false;

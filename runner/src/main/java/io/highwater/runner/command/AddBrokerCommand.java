@@ -2,7 +2,7 @@ package io.highwater.runner.command;
 
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.platform.Platform;
-import io.highwater.runner.rebalance.FairShare;
+import io.highwater.runner.rebalance.PartitionReassigner;
 import io.highwater.runner.topology.Ports;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ final class AddBrokerCommand extends PlatformCommand {
     private int megabytes = 20;
 
     @Mixin
-    private HealthTimeout healthTimeout = new HealthTimeout();
+    private HealthTimeoutOption healthTimeout = new HealthTimeoutOption();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -28,7 +28,7 @@ final class AddBrokerCommand extends PlatformCommand {
         System.out.println(name + " is healthy");
         Ports ports = directory.ports();
         Consumer<String> report = System.out::println;
-        try (var share = new FairShare(directory.kafkaClient(ports), megabytes, report)) {
+        try (var share = new PartitionReassigner(directory.kafkaClient(ports), megabytes, report)) {
             share.moveTo(ports.brokers().indexOf(name) + 1);
         }
         return 0;

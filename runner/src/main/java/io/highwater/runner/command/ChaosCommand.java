@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.chaos.Chaos;
+import io.highwater.runner.chaos.ChaosExperiment;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Command;
@@ -40,6 +40,6 @@ final class ChaosCommand extends PlatformCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        return new Chaos(highwater().directory(), System.out, seed, rate, Duration.ofSeconds(seconds)).run();
+        return new ChaosExperiment(highwater().directory(), System.out, seed, rate, Duration.ofSeconds(seconds)).run();
     }
 }

@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.platform.GivenCluster;
+import io.highwater.runner.platform.ExternalCluster;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,11 +17,11 @@ final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String cluster = KafkaCluster.of(bootstrapServers);
+        String cluster = KafkaClusterOptions.of(bootstrapServers);
         if (cluster.isEmpty()) {
             throw new PlatformException("--bootstrap-servers HOST:PORT is missing: it names the cluster");
         }
-        GivenCluster.refuseUnusable(cluster, System.getenv());
+        ExternalCluster.refuseUnusable(cluster, System.getenv());
         System.out.println("the platform can run on the cluster at " + cluster);
         return 0;
     }

@@ -32,7 +32,7 @@ public final class Commands {
                 .setOverwrittenOptionsAllowed(true)
                 .setUsageHelpWidth(LINE_WIDTH)
                 .setColorScheme(Help.defaultColorScheme(Ansi.valueOf(Boolean.getBoolean("highwater.terminal"))))
-                .setParameterExceptionHandler(new Refusal())
+                .setParameterExceptionHandler(new UsageErrorHandler())
                 .setExecutionExceptionHandler(failure());
     }
 

@@ -2,8 +2,8 @@ package io.highwater.runner.command;
 
 import io.highwater.runner.move.ClusterAddress;
 import io.highwater.runner.move.ClusterCopy;
+import io.highwater.runner.move.ClusterMigration;
 import io.highwater.runner.move.CopyPreview;
-import io.highwater.runner.move.Move;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -17,13 +17,13 @@ final class CopyCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "LIST", required = true, description = "The cluster to copy from.")
     private String from = "";
 
-    @Option(names = "--from-config", paramLabel = "FILE", description = ClusterLogin.DESCRIPTION)
+    @Option(names = "--from-config", paramLabel = "FILE", description = ClusterLoginOptions.DESCRIPTION)
     private String fromConfig = "";
 
     @Option(names = "--to", paramLabel = "LIST", required = true, description = "The cluster to copy to.")
     private String to = "";
 
-    @Option(names = "--to-config", paramLabel = "FILE", description = ClusterLogin.DESCRIPTION)
+    @Option(names = "--to-config", paramLabel = "FILE", description = ClusterLoginOptions.DESCRIPTION)
     private String toConfig = "";
 
     @Option(
@@ -33,13 +33,14 @@ final class CopyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var source = new ClusterAddress(from, ClusterLogin.of(fromConfig));
-        var target = new ClusterAddress(to, ClusterLogin.of(toConfig));
+        var source = new ClusterAddress(from, ClusterLoginOptions.of(fromConfig));
+        var target = new ClusterAddress(to, ClusterLoginOptions.of(toConfig));
         if (dryRun) {
-            return CopyPreview.of(source, target, Move.replicationFactor()).print(System.out);
+            return CopyPreview.of(source, target, ClusterMigration.replicationFactor())
+                    .print(System.out);
         }
         Consumer<String> report = System.out::println;
-        try (var copy = ClusterCopy.open(source, target, Move.replicationFactor(), report)) {
+        try (var copy = ClusterCopy.open(source, target, ClusterMigration.replicationFactor(), report)) {
             copy.finish();
         }
         return 0;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
         description = {"", "Exits with 0 only if every order ends as announced.", ""})
 final class DemoCommand extends PlatformCommand {
     @Mixin
-    private ServicesUrl url = new ServicesUrl();
+    private ServicesUrlOption url = new ServicesUrlOption();
 
     @Override
     public Integer call() throws InterruptedException {

@@ -18,7 +18,7 @@ import picocli.CommandLine.UseDefaultConverter;
 @Command(
         name = "./highwater",
         header = "Highwater: an event-driven platform with its own Kafka-compatible broker inside",
-        versionProvider = Version.class,
+        versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nCommands:%n",
         footer = {"", "'./highwater help COMMAND' explains a command and its options."},

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.load.Load;
+import io.highwater.runner.load.LoadTest;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -33,12 +33,12 @@ final class LoadCommand extends PlatformCommand {
     private boolean audit;
 
     @Mixin
-    private ServicesUrl url = new ServicesUrl();
+    private ServicesUrlOption url = new ServicesUrlOption();
 
     @Override
     public Integer call() throws InterruptedException {
         url.requireJoined(highwater());
-        return new Load(
+        return new LoadTest(
                         url.addresses(highwater()),
                         url.isGiven(highwater())
                                 ? Optional.empty()

@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.move.ClusterAddress;
-import io.highwater.runner.move.Move;
+import io.highwater.runner.move.ClusterMigration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +19,7 @@ final class MoveCommand extends PlatformCommand {
     @Option(names = "--to", paramLabel = "LIST", required = true, description = "The other cluster.")
     private String to = "";
 
-    @Option(names = "--to-config", paramLabel = "FILE", description = ClusterLogin.DESCRIPTION)
+    @Option(names = "--to-config", paramLabel = "FILE", description = ClusterLoginOptions.DESCRIPTION)
     private String toConfig = "";
 
     @Option(
@@ -29,17 +29,17 @@ final class MoveCommand extends PlatformCommand {
     private boolean dryRun;
 
     @Mixin
-    private ClassArchives classArchives = new ClassArchives();
+    private ClassArchiveOption classArchives = new ClassArchiveOption();
 
     @Mixin
-    private HealthTimeout healthTimeout = new HealthTimeout();
+    private HealthTimeoutOption healthTimeout = new HealthTimeoutOption();
 
     @Override
     public Integer call() throws InterruptedException {
-        var move = new Move(
+        var move = new ClusterMigration(
                 highwater().installation().withClassArchives(classArchives.areWritten()),
                 highwater().directory(),
-                new ClusterAddress(to, ClusterLogin.of(toConfig)),
+                new ClusterAddress(to, ClusterLoginOptions.of(toConfig)),
                 healthTimeout.duration(),
                 System.out);
         return dryRun ? move.preview() : move.run();

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.demo.Retry;
 import io.highwater.runner.demo.ShopClient;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -23,7 +23,7 @@ final class RebuildCommand extends PlatformCommand {
     private boolean force;
 
     @Mixin
-    private ServicesUrl url = new ServicesUrl();
+    private ServicesUrlOption url = new ServicesUrlOption();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -31,7 +31,7 @@ final class RebuildCommand extends PlatformCommand {
         int generation = shop.rebuildInsights(force);
         String shown = "";
         while (true) {
-            JsonNode status = new Persistence(FOR_A_RESTART).ask(() -> shop.insights("/status"));
+            JsonNode status = new Retry(FOR_A_RESTART).ask(() -> shop.insights("/status"));
             if (status.at("/serving/generation").asInt(0) >= generation) {
                 System.out.printf("generation %s answers from now on%n", generation);
                 return 0;

@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.reconcile.Reconcile;
+import io.highwater.runner.reconcile.Reconciler;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -45,14 +45,14 @@ final class ReconcileCommand extends PlatformCommand {
     private String bootstrapServers = "";
 
     @Mixin
-    private ServicesUrl url = new ServicesUrl();
+    private ServicesUrlOption url = new ServicesUrlOption();
 
     @Override
     public Integer call() throws InterruptedException {
         if (reason.isBlank() || reason.length() > MAX_REASON_CHARS) {
             throw new PlatformException("--reason takes 1 to %s characters".formatted(MAX_REASON_CHARS));
         }
-        var reconcile = new Reconcile(
+        var reconcile = new Reconciler(
                 url.addresses(highwater()), cluster(), Duration.ofSeconds(stalledAfterSeconds), System.out);
         return repair ? reconcile.repair(reason, count -> yes || agrees(count)) : reconcile.check();
     }
@@ -60,14 +60,15 @@ final class ReconcileCommand extends PlatformCommand {
     private Map<String, Object> cluster() {
         var directory = highwater().directory();
         // With another platform's log, a repair would book that platform's orders here.
-        if (url.isGiven(highwater()) && KafkaCluster.of(bootstrapServers).isEmpty()) {
+        if (url.isGiven(highwater()) && KafkaClusterOptions.of(bootstrapServers).isEmpty()) {
             throw new PlatformException("with --url, name the same platform's cluster by --bootstrap-servers");
         }
-        var servers =
-                url.isGiven(highwater()) || directory.isNew() ? KafkaCluster.of(bootstrapServers) : bootstrapServers;
+        var servers = url.isGiven(highwater()) || directory.isNew()
+                ? KafkaClusterOptions.of(bootstrapServers)
+                : bootstrapServers;
         var client = directory.kafkaClient(
                 servers.isEmpty() ? highwater().ports() : highwater().ports().withBootstrapServers(servers));
-        if (servers.equals(KafkaCluster.OF_CONTAINERS)) {
+        if (servers.equals(KafkaClusterOptions.OF_CONTAINERS)) {
             client.putAll(directory.secrets().kafkaLogin());
         }
         return client;

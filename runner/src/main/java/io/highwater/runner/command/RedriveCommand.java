@@ -50,8 +50,8 @@ final class RedriveCommand extends PlatformCommand {
         Ports ports = highwater()
                 .ports()
                 .withBootstrapServers(
-                        KafkaCluster.of(bootstrapServers, highwater().directory()));
+                        KafkaClusterOptions.of(bootstrapServers, highwater().directory()));
         var cluster = highwater().directory().kafkaClient(ports);
-        return new Redrive(cluster, System.out).run(new Redrive.Wish(topic, text, rate, dryRun, reason));
+        return new Redrive(cluster, System.out).run(new Redrive.Request(topic, text, rate, dryRun, reason));
     }
 }

@@ -40,7 +40,7 @@ final class ScaleCommand extends PlatformCommand {
     private int count;
 
     @Mixin
-    private HealthTimeout healthTimeout = new HealthTimeout();
+    private HealthTimeoutOption healthTimeout = new HealthTimeoutOption();
 
     @Override
     public Integer call() throws InterruptedException {

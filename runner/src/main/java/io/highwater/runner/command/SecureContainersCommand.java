@@ -18,7 +18,7 @@ final class SecureContainersCommand extends PlatformCommand {
         Secrets secrets = highwater().directory().secrets();
         if (users) {
             new Users(secrets).inPostgres("postgres:5432", System.getenv().getOrDefault("POSTGRES_PASSWORD", ""));
-            new Users(secrets).inKafka(KafkaCluster.OF_CONTAINERS);
+            new Users(secrets).inKafka(KafkaClusterOptions.OF_CONTAINERS);
         } else {
             secrets.generatePasswords();
             new ProcessSettings(secrets, List.of("CONTAINERS", "MACHINE")).write(true);

@@ -1,7 +1,7 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.demo.Retry;
 import io.highwater.runner.secure.KubernetesApi;
 import io.highwater.runner.secure.KubernetesSecrets;
 import io.highwater.runner.secure.Secrets;
@@ -28,7 +28,7 @@ final class SecureKubernetesCommand extends PlatformCommand {
         Secrets secrets = highwater().directory().secrets();
         new KubernetesSecrets(secrets, new KubernetesApi(API_SERVER, SERVICE_ACCOUNT)).ensure(!external);
         System.out.println("the Secrets are written");
-        return external ? 0 : new Persistence(PATIENCE).ask(() -> createUsers(secrets));
+        return external ? 0 : new Retry(PATIENCE).ask(() -> createUsers(secrets));
     }
 
     private static int createUsers(Secrets secrets) throws InterruptedException {

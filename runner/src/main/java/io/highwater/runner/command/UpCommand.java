@@ -4,8 +4,8 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.TieredHistory;
 import io.highwater.runner.platform.Platform;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -91,18 +91,18 @@ final class UpCommand extends PlatformCommand {
     private String bootstrapServers = "";
 
     @Mixin
-    private ClassArchives classArchives = new ClassArchives();
+    private ClassArchiveOption classArchives = new ClassArchiveOption();
 
     @Mixin
-    private HealthTimeout healthTimeout = new HealthTimeout();
+    private HealthTimeoutOption healthTimeout = new HealthTimeoutOption();
 
     @Override
     public Integer call() throws InterruptedException {
-        var arrangement = new Arrangement(light, without, scale);
+        var layout = new ProcessLayout(light, without, scale);
         RunDirectory directory = highwater().directory();
         Ports ports = highwater()
                 .givenPorts(brokers(directory))
-                .withBootstrapServers(KafkaCluster.of(bootstrapServers, directory));
+                .withBootstrapServers(KafkaClusterOptions.of(bootstrapServers, directory));
         var installation = highwater().installation().withClassArchives(classArchives.areWritten());
         // A platform that runs is refused below, and must stay as it is.
         if (tiered && directory.runner().isEmpty()) {
@@ -113,7 +113,7 @@ final class UpCommand extends PlatformCommand {
             directory.secrets().generatePasswords();
         }
         var platform = new Platform(
-                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports, arrangement);
+                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports, layout);
         return detach
                 ? platform.startDetached(healthTimeout.duration())
                 : platform.runInForeground(healthTimeout.duration(), verbose);

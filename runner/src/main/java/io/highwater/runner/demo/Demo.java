@@ -16,13 +16,13 @@ import tools.jackson.databind.JsonNode;
 
 /// Places the demo's orders one after the other, prints each one's way, and judges it.
 public final class Demo {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long POLL_MS = 100;
     private static final Set<String> FINAL_STATES = Set.of("SHIPPED", "REJECTED");
 
     private final ShopClient shop;
     /// On a busy machine a single answer may be late, or a service may find no connection to its database.
-    private final Persistence persistence = new Persistence(PATIENCE);
+    private final Retry retry = new Retry(TIMEOUT);
     private final PrintStream out;
     private final SecureRandom random = new SecureRandom();
 
@@ -34,11 +34,11 @@ public final class Demo {
     /// Returns 0 only if every order went as announced.
     public int run() throws InterruptedException {
         int failures = 0;
-        for (int i = 0; i < Wish.ALL.size(); i++) {
-            Wish wish = Wish.ALL.get(i);
-            out.printf("%n%s/%s  %s%n", i + 1, Wish.ALL.size(), wish.title());
+        for (int i = 0; i < DemoScenario.ALL.size(); i++) {
+            DemoScenario scenario = DemoScenario.ALL.get(i);
+            out.printf("%n%s/%s  %s%n", i + 1, DemoScenario.ALL.size(), scenario.title());
             try {
-                follow(wish);
+                follow(scenario);
                 out.println("     as announced");
             } catch (DemoException e) {
                 failures++;
@@ -49,40 +49,40 @@ public final class Demo {
         return failures == 0 ? 0 : 1;
     }
 
-    private void follow(Wish wish) throws InterruptedException {
+    private void follow(DemoScenario scenario) throws InterruptedException {
         String traceId = newTraceId();
         // Without patience: this tells at once when there is no platform.
-        int availableBefore = shop.stock(wish.sku()).path("available").asInt();
+        int availableBefore = shop.stock(scenario.sku()).path("available").asInt();
         var watch = new Stopwatch();
         UUID key = UUID.randomUUID();
         String orderId =
-                persistence.ask(() -> shop.placeOrder(wish.userId(), wish.sku(), wish.quantity(), traceId, key));
+                retry.ask(() -> shop.placeOrder(scenario.userId(), scenario.sku(), scenario.quantity(), traceId, key));
         out.printf("     order %s, trace %s%n", orderId, traceId);
 
         JsonNode order = followUntil(FINAL_STATES, orderId, watch);
-        expect("its status", wish.status(), order.path("status").asString());
-        if (!wish.reason().isEmpty()) {
-            expect("the reason", wish.reason(), order.path("reason").asString());
+        expect("its status", scenario.status(), order.path("status").asString());
+        if (!scenario.reason().isEmpty()) {
+            expect("the reason", scenario.reason(), order.path("reason").asString());
             out.printf(
                     "              because %s: %s%n",
-                    wish.reason(), order.path("detail").asString());
+                    scenario.reason(), order.path("detail").asString());
         }
-        followSaga(wish, orderId, watch);
-        if (wish.status().equals("REJECTED")) {
-            awaitStock(wish, availableBefore);
+        followSaga(scenario, orderId, watch);
+        if (scenario.status().equals("REJECTED")) {
+            awaitStock(scenario, availableBefore);
         }
-        followDeliveries(wish, orderId, watch);
-        if (wish.comesBack()) {
+        followDeliveries(scenario, orderId, watch);
+        if (scenario.comesBack()) {
             shop.sendBack(orderId);
             followUntil(Set.of("RETURNED"), orderId, watch);
-            awaitStock(wish, availableBefore);
+            awaitStock(scenario, availableBefore);
         }
     }
 
     private JsonNode followUntil(Set<String> wanted, String orderId, Stopwatch watch) throws InterruptedException {
         String last = "";
-        while (watch.isWithin(PATIENCE)) {
-            JsonNode order = persistence.ask(() -> shop.order(orderId));
+        while (watch.isWithin(TIMEOUT)) {
+            JsonNode order = retry.ask(() -> shop.order(orderId));
             String status = order.path("status").asString();
             if (!status.equals(last)) {
                 out.printf(Locale.ROOT, "     %6.2f s %s%n", watch.seconds(), status);
@@ -93,39 +93,39 @@ public final class Demo {
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("after %s s it is still %s".formatted(PATIENCE.toSeconds(), last));
+        throw new DemoException("after %s s it is still %s".formatted(TIMEOUT.toSeconds(), last));
     }
 
-    private void followSaga(Wish wish, String orderId, Stopwatch watch) throws InterruptedException {
+    private void followSaga(DemoScenario scenario, String orderId, Stopwatch watch) throws InterruptedException {
         String saga = "";
-        while (watch.isWithin(PATIENCE)) {
-            saga = persistence.ask(() -> shop.saga(orderId)).toString();
-            if (wish.sagaPasses().stream().allMatch(saga::contains)) {
-                out.println("              saga: " + String.join(" > ", wish.sagaPasses()));
+        while (watch.isWithin(TIMEOUT)) {
+            saga = retry.ask(() -> shop.saga(orderId)).toString();
+            if (scenario.sagaPasses().stream().allMatch(saga::contains)) {
+                out.println("              saga: " + String.join(" > ", scenario.sagaPasses()));
                 return;
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("its saga should pass %s but is %s".formatted(wish.sagaPasses(), saga));
+        throw new DemoException("its saga should pass %s but is %s".formatted(scenario.sagaPasses(), saga));
     }
 
-    private void awaitStock(Wish wish, int availableBefore) throws InterruptedException {
+    private void awaitStock(DemoScenario scenario, int availableBefore) throws InterruptedException {
         int available =
-                persistence.ask(() -> shop.stock(wish.sku())).path("available").asInt();
+                retry.ask(() -> shop.stock(scenario.sku())).path("available").asInt();
         if (available < availableBefore) {
             throw new DemoException("%s of %s are available but %s were before: the stock was not released"
-                    .formatted(available, wish.sku(), availableBefore));
+                    .formatted(available, scenario.sku(), availableBefore));
         }
-        out.printf("              stock: %s of %s available, as before%n", available, wish.sku());
+        out.printf("              stock: %s of %s available, as before%n", available, scenario.sku());
     }
 
-    private void followDeliveries(Wish wish, String orderId, Stopwatch watch) throws InterruptedException {
+    private void followDeliveries(DemoScenario scenario, String orderId, Stopwatch watch) throws InterruptedException {
         var told = new LinkedHashSet<String>();
         List<JsonNode> deliveries = List.of();
-        while (watch.isWithin(PATIENCE)) {
-            deliveries = persistence.ask(() -> shop.deliveries(orderId));
+        while (watch.isWithin(TIMEOUT)) {
+            deliveries = retry.ask(() -> shop.deliveries(orderId));
             deliveries.forEach(delivery -> tell(delivery, told, watch));
-            if (isDelivered(wish, deliveries)) {
+            if (isDelivered(scenario, deliveries)) {
                 return;
             }
             Thread.sleep(POLL_MS);
@@ -133,20 +133,20 @@ public final class Demo {
         throw new DemoException(
                 deliveries.isEmpty()
                         ? "it has no notifications; if %s was erased or has no channels, set the preferences again"
-                                .formatted(wish.userId())
+                                .formatted(scenario.userId())
                         : "its notifications are %s".formatted(deliveries));
     }
 
     /// The final event was sent on every channel that the user chose, and nothing else is under way.
-    private static boolean isDelivered(Wish wish, List<JsonNode> deliveries) {
-        String event = wish.status().equals("SHIPPED") ? "OrderShipped" : "OrderRejected";
+    private static boolean isDelivered(DemoScenario scenario, List<JsonNode> deliveries) {
+        String event = scenario.status().equals("SHIPPED") ? "OrderShipped" : "OrderRejected";
         boolean announced =
                 deliveries.stream().anyMatch(delivery -> text(delivery, "type").startsWith(event));
         boolean allSent = deliveries.stream()
                 .allMatch(delivery -> text(delivery, "status").equals("SENT"));
         boolean retried = deliveries.stream()
                 .anyMatch(delivery -> delivery.path("attempts").size() > 1);
-        return announced && allSent && retried == wish.smsIsRetried();
+        return announced && allSent && retried == scenario.smsIsRetried();
     }
 
     private void tell(JsonNode delivery, Set<String> told, Stopwatch watch) {

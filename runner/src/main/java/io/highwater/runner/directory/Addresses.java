@@ -38,7 +38,7 @@ public interface Addresses {
     /// As [#in], but each request goes to any instance of its service, as behind a load balancer.
     static Addresses ofAnyInstanceIn(RunDirectory directory) {
         Addresses any = service -> {
-            int count = directory.arrangement().instancesOf(service).size();
+            int count = directory.layout().instancesOf(service).size();
             var instance = new Instance(service, 1 + ThreadLocalRandom.current().nextInt(Math.max(1, count)));
             return local(directory.ports()).of(instance.name());
         };

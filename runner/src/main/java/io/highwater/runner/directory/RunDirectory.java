@@ -4,9 +4,9 @@ import io.highwater.files.FileFault;
 import io.highwater.kafka.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Secrets;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -184,22 +184,22 @@ public record RunDirectory(Path root) {
         return Ports.remembered(given).withBootstrapServers(Objects.toString(bootstrapServers, ""));
     }
 
-    public void writeArrangement(Arrangement arrangement) {
+    public void writeLayout(ProcessLayout layout) {
         var properties = new Properties();
-        properties.setProperty("light", String.valueOf(arrangement.light()));
-        properties.setProperty("without", String.join(",", arrangement.without()));
-        arrangement.scale().forEach((service, count) -> properties.setProperty(service, String.valueOf(count)));
-        write(properties, arrangementFile(), "How the platform runs, or ran last, in this directory");
+        properties.setProperty("light", String.valueOf(layout.light()));
+        properties.setProperty("without", String.join(",", layout.without()));
+        layout.scale().forEach((service, count) -> properties.setProperty(service, String.valueOf(count)));
+        write(properties, layoutFile(), "How the platform runs, or ran last, in this directory");
     }
 
     /// That of the platform that runs here, or ran last.
-    public Arrangement arrangement() {
-        var properties = read(arrangementFile()).orElseGet(Properties::new);
+    public ProcessLayout layout() {
+        var properties = read(layoutFile()).orElseGet(Properties::new);
         String without = properties.getProperty("without", "");
-        return new Arrangement(
+        return new ProcessLayout(
                 Boolean.parseBoolean(properties.getProperty("light")),
                 Stream.of(without.split(","))
-                        .filter(Arrangement.applications()::contains)
+                        .filter(ProcessLayout.applications()::contains)
                         .collect(Collectors.toSet()),
                 Instance.scalableServices().stream()
                         .filter(properties::containsKey)
@@ -248,7 +248,7 @@ public record RunDirectory(Path root) {
         return folder("run").resolve("ports.properties");
     }
 
-    private Path arrangementFile() {
+    private Path layoutFile() {
         return folder("run").resolve("arrangement.properties");
     }
 

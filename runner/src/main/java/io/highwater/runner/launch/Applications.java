@@ -5,9 +5,9 @@ import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.launch.ProcessSpec.Kind;
 import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.SharedSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,18 +41,18 @@ public final class Applications {
         this.java = new JavaCommand(installation, settings);
     }
 
-    List<ProcessSpec> processes(Arrangement arrangement) {
+    List<ProcessSpec> processes(ProcessLayout layout) {
         var processes = new ArrayList<ProcessSpec>();
-        if (!arrangement.hosted().isEmpty()) {
-            processes.add(together(arrangement.hosted()));
+        if (!layout.hosted().isEmpty()) {
+            processes.add(together(layout.hosted()));
         }
-        for (String name : Arrangement.applications()) {
-            if (arrangement.isLeftOut(name)) {
+        for (String name : ProcessLayout.applications()) {
+            if (layout.isLeftOut(name)) {
                 processes.add(leftOut(alone(name)));
-            } else if (!arrangement.light() && !arrangement.instancesOf(name).isEmpty()) {
+            } else if (!layout.light() && !layout.instancesOf(name).isEmpty()) {
                 processes.add(alone(name));
             }
-            arrangement.instancesOf(name).stream().skip(1).map(this::alone).forEach(processes::add);
+            layout.instancesOf(name).stream().skip(1).map(this::alone).forEach(processes::add);
         }
         return processes;
     }
@@ -78,7 +78,7 @@ public final class Applications {
                     return command;
                 },
                 environment,
-                Health.http(port, "/health"),
+                HealthCheck.http(port, "/health"),
                 "http://localhost:" + port + catalog.get(Ports.CONNECT).page());
     }
 
@@ -104,7 +104,7 @@ public final class Applications {
                     return command;
                 },
                 isConsole ? consoleEnvironment(instance) : environment(instance),
-                Health.http(port, HEALTH),
+                HealthCheck.http(port, HEALTH),
                 "http://localhost:" + port + catalog.get(name).page());
     }
 
@@ -137,19 +137,19 @@ public final class Applications {
         // The relay sizes its queues by the heap, which is not its own here. It takes this much as a process.
         environment.put(RELAY_MEMORY, System.getenv().getOrDefault(RELAY_MEMORY, "4MB"));
         return new ProcessSpec(
-                Arrangement.HOST,
+                ProcessLayout.HOST,
                 Kind.SERVICE,
                 () -> hostCommand(names),
                 environment,
-                Health.ofAll(hosted),
+                HealthCheck.ofAll(hosted),
                 "one JVM for the next %s".formatted(names.size()),
                 hosted);
     }
 
     private List<String> hostCommand(List<String> names) {
-        var command = java.tuned(Arrangement.HOST, Arrangement.HOST);
+        var command = java.tuned(ProcessLayout.HOST, ProcessLayout.HOST);
         command.add(temporaryFolder());
-        command.addAll(launcher.arguments(Arrangement.HOST));
+        command.addAll(launcher.arguments(ProcessLayout.HOST));
         for (String name : names) {
             command.add(launcher.jar(catalog.get(name).module()).toString());
             command.add(installation.directory().log(name).toString());
@@ -176,7 +176,7 @@ public final class Applications {
 
     private Map<String, String> consoleEnvironment(Instance console) {
         Map<String, String> environment = environment(console);
-        for (String service : Arrangement.applications()) {
+        for (String service : ProcessLayout.applications()) {
             environment.put(
                     SharedSettings.variable("HIGHWATER_CONSOLE_", service),
                     Addresses.local(ports).of(service));

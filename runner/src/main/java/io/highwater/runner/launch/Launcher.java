@@ -5,8 +5,8 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.program.ClassArchive;
 import io.highwater.runner.program.Program;
 import io.highwater.runner.program.Programs;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public record Launcher(Installation installation) {
     /// The last arguments of `java`.
     ///
-    /// @param service the name of its jar, or [Arrangement#HOST]
+    /// @param service the name of its jar, or [ProcessLayout#HOST]
     List<String> arguments(String service) {
         try {
             Program program = program(service);
@@ -82,7 +82,7 @@ public record Launcher(Installation installation) {
         var lists = new LinkedHashMap<String, String>();
         for (String trainer : running) {
             boolean isProgram =
-                    trainer.equals(Arrangement.HOST) || applicationModules().contains(trainer);
+                    trainer.equals(ProcessLayout.HOST) || applicationModules().contains(trainer);
             if (writesArchives()
                     && isProgram
                     && trainerOf(trainer).equals(trainer)
@@ -120,7 +120,7 @@ public record Launcher(Installation installation) {
 
     private Path javaOptions(String service) {
         return installation.javaOptions(
-                List.of(Ports.CONSOLE, Arrangement.HOST).contains(service) ? service : "service");
+                List.of(Ports.CONSOLE, ProcessLayout.HOST).contains(service) ? service : "service");
     }
 
     private boolean writesArchives() {
@@ -141,7 +141,7 @@ public record Launcher(Installation installation) {
     }
 
     private Program program(String service) throws IOException {
-        return service.equals(Arrangement.HOST) ? host() : programs().of(installation.serviceJar(service));
+        return service.equals(ProcessLayout.HOST) ? host() : programs().of(installation.serviceJar(service));
     }
 
     /// With every application on its class path, so that one archive serves whichever are left out.

@@ -19,7 +19,7 @@ public record ProcessSpec(
         Kind kind,
         Command command,
         Map<String, String> environment,
-        Health health,
+        HealthCheck health,
         String url,
         List<ProcessSpec> hosted) {
 
@@ -29,7 +29,7 @@ public record ProcessSpec(
     }
 
     public ProcessSpec(
-            String name, Kind kind, Command command, Map<String, String> environment, Health health, String url) {
+            String name, Kind kind, Command command, Map<String, String> environment, HealthCheck health, String url) {
         this(name, kind, command, environment, health, url, List.of());
     }
 
@@ -41,7 +41,7 @@ public record ProcessSpec(
     /// For each of its [#parts], the address that answers while it runs.
     public List<String> probes(Ports ports) {
         return parts().stream()
-                .map(part -> part.health() instanceof Health.Http(URI page)
+                .map(part -> part.health() instanceof HealthCheck.Http(URI page)
                         ? page.toString()
                         : "tcp://localhost:" + ports.of(part.name()))
                 .toList();

@@ -6,8 +6,8 @@ import io.highwater.runner.redis.RedisServer;
 import io.highwater.runner.secure.ProcessSettings;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.secure.Users;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.SharedSettings;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -57,11 +57,11 @@ public final class Processes {
     }
 
     /// In the order of their start.
-    public List<ProcessSpec> all(Arrangement arrangement) {
+    public List<ProcessSpec> all(ProcessLayout layout) {
         var applications = new Applications(installation, ports, settings);
         var processes = new ArrayList<>(List.of(postgres(), redis()));
         processes.addAll(ports.isBrokerBundled() ? brokers() : List.of(cluster()));
-        processes.addAll(applications.processes(arrangement));
+        processes.addAll(applications.processes(layout));
         if (ports.hasConnect()) {
             processes.add(applications.connectWorker());
         }
@@ -69,8 +69,8 @@ public final class Processes {
     }
 
     /// Those of [#all] that the runner starts.
-    public List<ProcessSpec> supervised(Arrangement arrangement) {
-        return all(arrangement).stream()
+    public List<ProcessSpec> supervised(ProcessLayout layout) {
+        return all(layout).stream()
                 .filter(process -> process.kind() != Kind.EXTERNAL && process.kind() != Kind.LEFT_OUT)
                 .toList();
     }
@@ -88,7 +88,7 @@ public final class Processes {
                 Kind.INFRASTRUCTURE,
                 server::prepare,
                 Map.of(),
-                Health.postgres(port, secrets),
+                HealthCheck.postgres(port, secrets),
                 "jdbc:postgresql://localhost:" + port + "/orders");
     }
 
@@ -105,7 +105,7 @@ public final class Processes {
                     return command;
                 },
                 Map.of(),
-                Health.redis(port),
+                HealthCheck.redis(port),
                 "redis://localhost:" + port);
     }
 
@@ -136,7 +136,7 @@ public final class Processes {
                     return command;
                 },
                 Map.of(),
-                Health.http(httpPort, "/health"),
+                HealthCheck.http(httpPort, "/health"),
                 "localhost:%s (metrics: http://localhost:%s/metrics)".formatted(port, httpPort));
     }
 
@@ -180,7 +180,7 @@ public final class Processes {
                 Kind.EXTERNAL,
                 List::of,
                 Map.of(),
-                Health.anyPort(ports.bootstrapServers()),
+                HealthCheck.anyPort(ports.bootstrapServers()),
                 ports.bootstrapServers() + " (not started here)");
     }
 }

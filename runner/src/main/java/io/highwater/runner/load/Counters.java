@@ -24,7 +24,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
 
     private static final Pattern SAMPLE = Pattern.compile("(?m)^(highwater_\\w+_total)(?:\\{(.*)})? (\\S+)$");
     private static final Pattern API = Pattern.compile("\\bapi=\"(\\w+)\"");
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// Empty when the process does not answer; [#NONE] for one that counts nothing of this.
     static Optional<Counters> of(String process, Ports ports, HttpClient http) {
@@ -39,7 +39,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
 
     private static Optional<Counters> read(HttpClient http, int port, String path) {
         var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + path))
-                .timeout(PATIENCE);
+                .timeout(TIMEOUT);
         try {
             var page = http.send(request.build(), BodyHandlers.ofString());
             return page.statusCode() == 200 ? Optional.of(parse(page.body())) : Optional.empty();

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// include what the processes do meanwhile without orders.
 ///
 /// @param orders how many were placed between the two looks
-record Counts(Consumption before, Consumption after, int orders) {
+record Counts(ResourceUsage before, ResourceUsage after, int orders) {
     void print(PrintStream out) {
         var roundTrips = new TreeMap<String, Long>();
         var transactions = new TreeMap<String, Long>();

@@ -1,7 +1,7 @@
 package io.highwater.runner.load;
 
 import io.highwater.runner.demo.DemoException;
-import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.demo.Retry;
 import io.highwater.runner.demo.ShopClient;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -12,11 +12,11 @@ import java.util.Map;
 /// Counts what leaves the shelves between two moments: an order that was lost left nothing, one that was carried out
 /// twice left twice. Correct only while there are no other orders.
 final class StockAudit {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MS = 500;
 
     private final ShopClient shop;
-    private final Persistence persistence = new Persistence(PATIENCE);
+    private final Retry retry = new Retry(TIMEOUT);
     private final Map<String, Integer> shippedBefore = new HashMap<>();
 
     /// Counts what has left by now. Fails at once when there is no platform.
@@ -31,7 +31,7 @@ final class StockAudit {
     void expect(Map<String, Integer> ordered, PrintStream out) throws InterruptedException {
         long begin = System.nanoTime();
         Map<String, Integer> left = left();
-        while (!left.equals(ordered) && System.nanoTime() - begin < PATIENCE.toNanos()) {
+        while (!left.equals(ordered) && System.nanoTime() - begin < TIMEOUT.toNanos()) {
             Thread.sleep(POLL_MS);
             left = left();
         }
@@ -44,7 +44,7 @@ final class StockAudit {
     private Map<String, Integer> left() throws InterruptedException {
         var left = new HashMap<String, Integer>();
         for (var entry : shippedBefore.entrySet()) {
-            int shipped = persistence.ask(() -> shipped(entry.getKey()));
+            int shipped = retry.ask(() -> shipped(entry.getKey()));
             left.put(entry.getKey(), shipped - entry.getValue());
         }
         return left;

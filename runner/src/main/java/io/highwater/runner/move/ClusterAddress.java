@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param client client properties beside the address
 public record ClusterAddress(String bootstrapServers, Map<String, String> client) {
     /// A platform that is moved is busy, and often on the same machine.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     public ClusterAddress {
         client = Map.copyOf(client);
@@ -26,7 +26,7 @@ public record ClusterAddress(String bootstrapServers, Map<String, String> client
 
     /// Why the cluster cannot be used, and what to do; empty when it can.
     Optional<String> complaint() throws InterruptedException {
-        return new ClusterProbe(bootstrapServers, client, PATIENCE).complaint();
+        return new ClusterProbe(bootstrapServers, client, TIMEOUT).complaint();
     }
 
     /// What a client's exception says about the cluster.

@@ -70,7 +70,7 @@ public final class ClusterCopy implements AutoCloseable {
         attempt(() -> {
             Map<TopicPartition, Long> ends = topics.ends(partitions);
             refuseDifference(ends);
-            new GroupPositions(source, target, mirror)
+            new OffsetTranslator(source, target, mirror)
                     .carryOver(ends)
                     .forEach((group, left) -> report.accept(
                             "group %s goes on where it was, with %s records to handle".formatted(group, left)));
@@ -94,7 +94,7 @@ public final class ClusterCopy implements AutoCloseable {
             return List.of("source and target are the same cluster");
         }
         var obstacles = new ArrayList<>(topics.obstacles());
-        obstacles.addAll(GroupPositions.obstacles(source, target));
+        obstacles.addAll(OffsetTranslator.obstacles(source, target));
         return obstacles;
     }
 

@@ -69,7 +69,7 @@ public record CopyPreview(Map<String, Size> topics, Map<String, Long> backlogs, 
             throws ExecutionException, InterruptedException {
         var backlogs = new TreeMap<String, Long>();
         for (var group : source.listGroups().all().get()) {
-            GroupPositions.committed(source, group).forEach((partition, position) -> {
+            OffsetTranslator.committed(source, group).forEach((partition, position) -> {
                 Long end = ends.get(partition);
                 if (end != null) { // else its topic is not copied
                     long next = Math.max(begins.getOrDefault(partition, 0L), position.offset());

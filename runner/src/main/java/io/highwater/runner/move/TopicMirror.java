@@ -26,7 +26,7 @@ final class TopicMirror implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /// A source that says nothing for so long is taken for dead.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /// Records wait here for their acknowledgement. Larger ones are refused.
     private static final int BUFFER_BYTES = 16 << 20;
@@ -105,9 +105,9 @@ final class TopicMirror implements AutoCloseable {
             leaveOut(left, records.isEmpty() ? left.keySet() : records.partitions());
             if (!records.isEmpty()) {
                 heard = System.nanoTime();
-            } else if (System.nanoTime() - heard > PATIENCE.toNanos()) {
+            } else if (System.nanoTime() - heard > TIMEOUT.toNanos()) {
                 throw new PlatformException("the source has said nothing for %s s, though %s not read to the end"
-                        .formatted(PATIENCE.toSeconds(), names(left.keySet())));
+                        .formatted(TIMEOUT.toSeconds(), names(left.keySet())));
             }
         }
     }

@@ -5,8 +5,8 @@ import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.log.Layout;
 import io.highwater.runner.log.Line;
 import io.highwater.runner.log.LineParser;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,10 +48,12 @@ public final class Logs {
     /// @param processes only these processes' lines; all when empty
     /// @param text  only lines that contain it, also in their details; all when empty
     public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
-        processes.stream().filter(process -> !process.equals(Arrangement.HOST)).forEach(directory.ports()::of);
+        processes.stream()
+                .filter(process -> !process.equals(ProcessLayout.HOST))
+                .forEach(directory.ports()::of);
         var wanted = new ArrayList<>(processes);
-        if (processes.contains(Arrangement.HOST)) {
-            wanted.addAll(directory.arrangement().hosted());
+        if (processes.contains(ProcessLayout.HOST)) {
+            wanted.addAll(directory.layout().hosted());
         }
         Path log = directory.log("platform");
         try {

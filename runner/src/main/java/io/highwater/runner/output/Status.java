@@ -5,9 +5,9 @@ import io.highwater.runner.directory.StartReport;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.launch.Processes;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Status {
     public Status(Installation installation, RunDirectory directory, Ports ports) {
         // The console is first, because a person opens it.
         this.processes = new Processes(installation, ports)
-                .all(directory.arrangement()).stream()
+                .all(directory.layout()).stream()
                         .sorted(Comparator.comparing(
                                 process -> !process.parts().getFirst().name().equals(Ports.CONSOLE)))
                         .toList();
@@ -42,9 +42,9 @@ public final class Status {
                 healthy &= print(application, "", out);
             }
         }
-        Arrangement arrangement = directory.arrangement();
+        ProcessLayout layout = directory.layout();
         for (String service : Instance.scalableServices()) {
-            if (arrangement.instancesOf(service).isEmpty()) {
+            if (layout.instancesOf(service).isEmpty()) {
                 out.printf(LINE, service, "stopped", "", "'./highwater scale %s 1' starts it".formatted(service));
             }
         }

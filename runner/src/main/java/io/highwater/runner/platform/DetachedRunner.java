@@ -5,8 +5,8 @@ import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.output.Logs;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Optional;
 
 /// A runner in the background, as `up --detach` starts it.
-record DetachedRunner(Installation installation, RunDirectory directory, Ports ports, Arrangement arrangement) {
+record DetachedRunner(Installation installation, RunDirectory directory, Ports ports, ProcessLayout layout) {
     private static final long POLL_MS = 100;
     private static final int LINES_OF_A_FAILURE = 40;
 
     /// Starts it and prints how its start goes. Returns when all processes are healthy.
     ///
-    /// @throws PlatformException if the start stands still for `patience`, or the runner ends
-    void start(Duration patience, PrintStream out) throws InterruptedException {
+    /// @throws PlatformException if the start stands still for `timeout`, or the runner ends
+    void start(Duration timeout, PrintStream out) throws InterruptedException {
         var report = new StartReport(directory);
         report.clear();
-        Process runner = launch(patience);
+        Process runner = launch(timeout);
         int printed = 0;
         Optional<StartReport.Outcome> outcome;
         do {
@@ -48,7 +48,7 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
         }
     }
 
-    private Process launch(Duration patience) {
+    private Process launch(Duration timeout) {
         directory.rotateLog("runner");
         var command = new ArrayList<>(List.of(
                 installation.java().toString(),
@@ -61,12 +61,12 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
                 "--data",
                 directory.root().toString(),
                 "--health-timeout",
-                String.valueOf(patience.toSeconds())));
-        if (arrangement.light()) {
+                String.valueOf(timeout.toSeconds())));
+        if (layout.light()) {
             command.add("--light");
         }
-        arrangement.without().forEach(name -> command.addAll(List.of("--without", name)));
-        arrangement.scale().forEach((name, count) -> command.addAll(List.of("--scale", name + "=" + count)));
+        layout.without().forEach(name -> command.addAll(List.of("--without", name)));
+        layout.scale().forEach((name, count) -> command.addAll(List.of("--scale", name + "=" + count)));
         if (!installation.classArchives()) {
             command.add("--no-class-archives");
         }

@@ -2,18 +2,18 @@ package io.highwater.runner.platform;
 
 import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.ProcessExit;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
-import io.highwater.runner.launch.Health;
+import io.highwater.runner.launch.ExternalApplication;
+import io.highwater.runner.launch.HealthCheck;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.launch.Launcher;
-import io.highwater.runner.launch.LeftOut;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.launch.Processes;
 import io.highwater.runner.launch.TieredHistory;
-import io.highwater.runner.output.Narrator;
+import io.highwater.runner.output.LogAggregator;
 import io.highwater.runner.output.Status;
 import io.highwater.runner.postgres.ConnectSlot;
 import io.highwater.runner.postgres.DatabaseScript;
@@ -22,8 +22,8 @@ import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.supervision.Signals;
 import io.highwater.runner.supervision.Startup;
 import io.highwater.runner.supervision.Supervisor;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.SharedSettings;
 import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
@@ -43,25 +43,25 @@ import org.jspecify.annotations.Nullable;
 /// The whole platform on this machine: starts all processes in order, watches them, stops them in reverse.
 public final class Platform {
     private static final long POLL_MS = 250;
-    private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(60);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Installation installation;
     private final RunDirectory directory;
     private final Ports ports;
-    private final Arrangement arrangement;
+    private final ProcessLayout layout;
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /// Arranged as it ran last in the directory.
     public Platform(Installation installation, RunDirectory directory, Ports ports) {
-        this(installation, directory, ports, directory.arrangement());
+        this(installation, directory, ports, directory.layout());
     }
 
-    public Platform(Installation installation, RunDirectory directory, Ports ports, Arrangement arrangement) {
+    public Platform(Installation installation, RunDirectory directory, Ports ports, ProcessLayout layout) {
         this.installation = installation;
         this.directory = directory;
         this.ports = ports;
-        this.arrangement = arrangement;
+        this.layout = layout;
     }
 
     /// Runs until Ctrl-C or [#stopDetached]. Returns the exit code.
@@ -80,8 +80,8 @@ public final class Platform {
         try (var lock = lock()) {
             refuseTakenPorts();
             directory.writePorts(ports);
-            directory.writeArrangement(arrangement);
-            new Holds(directory).clear();
+            directory.writeLayout(layout);
+            new ProcessControlFiles(directory).clear();
             directory.writeRunner();
             return run(healthTimeout, verbose);
         } catch (IOException e) {
@@ -106,7 +106,7 @@ public final class Platform {
         stopLeftOvers();
         refuseTakenPorts();
         directory.writePorts(ports);
-        new DetachedRunner(installation, directory, ports, arrangement).start(healthTimeout, System.out);
+        new DetachedRunner(installation, directory, ports, layout).start(healthTimeout, System.out);
         new Status(installation, directory, ports).print(System.out);
         System.out.printf(
                 Locale.ROOT,
@@ -123,7 +123,7 @@ public final class Platform {
         var runner = directory.runner();
         runner.ifPresent(handle -> {
             handle.destroy();
-            ProcessExit.await(handle, PATIENCE_TO_STOP);
+            ProcessExit.await(handle, STOP_TIMEOUT);
         });
         int leftOvers = platform.stopLeftOvers();
         System.out.println(runner.isPresent() || leftOvers > 0 ? "stopped" : "nothing runs in " + directory.root());
@@ -135,51 +135,51 @@ public final class Platform {
         if (processes.isEmpty()) {
             throw new PlatformException("kill takes the names of processes; './highwater status' lists them");
         }
-        Arrangement arrangement = directory.arrangement();
+        ProcessLayout layout = directory.layout();
         for (String process :
-                processes.stream().map(arrangement::processOf).distinct().toList()) {
+                processes.stream().map(layout::processOf).distinct().toList()) {
             directory
                     .handle(process)
                     .orElseThrow(() -> new PlatformException(
                             "'%s' does not run here; './highwater status' lists the processes".formatted(process)))
                     .destroyForcibly();
             System.out.println("killed " + process);
-            if (process.equals(Arrangement.HOST)) {
-                System.out.println(arrangement.hostNote());
+            if (process.equals(ProcessLayout.HOST)) {
+                System.out.println(layout.hostNote());
             }
         }
         return 0;
     }
 
     private int run(Duration healthTimeout, boolean verbose) {
-        var processes = new Processes(installation, ports).supervised(arrangement);
-        try (var narrator = new Narrator(directory, verbose)) {
-            var supervisor = new Supervisor(processes, directory, narrator);
+        var processes = new Processes(installation, ports).supervised(layout);
+        try (var logAggregator = new LogAggregator(directory, verbose)) {
+            var supervisor = new Supervisor(processes, directory, logAggregator);
             Runtime.getRuntime().addShutdownHook(new Thread(this::requestStopAndWait));
-            narrator.start();
+            logAggregator.start();
             var archiver = Thread.ofPlatform()
                     .name("archiver")
                     .unstarted(() -> new Launcher(installation)
                             .prepareNextStart(
-                                    processes.stream().map(ProcessSpec::name).toList(), narrator::say));
+                                    processes.stream().map(ProcessSpec::name).toList(), logAggregator::say));
             try {
                 var report = new StartReport(directory);
                 report.clear();
-                var startup = new Startup(directory, narrator, report, stopRequested, healthTimeout);
+                var startup = new Startup(directory, logAggregator, report, stopRequested, healthTimeout);
                 if (!startAll(supervisor, startup)) {
                     return 0;
                 }
-                new TieredHistory(directory).apply(ports, startup::say, narrator::say);
-                narrator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
+                new TieredHistory(directory).apply(ports, startup::say, logAggregator::say);
+                logAggregator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
                         .formatted(outcome(), startup.elapsed()));
-                narrator.say(whatToTry());
-                narrator.allStarted();
+                logAggregator.say(whatToTry());
+                logAggregator.allStarted();
                 report.end(StartReport.Outcome.HEALTHY);
                 archiver.start();
                 followChanges(supervisor);
                 return 0;
             } catch (PlatformException e) {
-                narrator.warn(String.valueOf(e.getMessage()));
+                logAggregator.warn(String.valueOf(e.getMessage()));
                 return 1;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -218,7 +218,7 @@ public final class Platform {
         }
         // The runner sees it there.
         directory.writePorts(more);
-        Health health = new Processes(installation, more).broker(name).health();
+        HealthCheck health = new Processes(installation, more).broker(name).health();
         long begin = System.nanoTime();
         while (!health.isWell()) {
             if (System.nanoTime() - begin > healthTimeout.toNanos()) {
@@ -231,17 +231,17 @@ public final class Platform {
     }
 
     private String outcome() {
-        boolean isWhole = arrangement.absent().isEmpty()
+        boolean isWhole = layout.absent().isEmpty()
                 && new StartReport(directory).whyLeftOut(Ports.REDIS).isEmpty();
         return isWhole ? "all healthy" : "started";
     }
 
     private String whatToTry() {
         boolean needsToken = new Tokens(directory.secrets()).areNeeded();
-        String leftOut = Arrangement.applications().stream()
-                .filter(arrangement::isLeftOut)
+        String leftOut = ProcessLayout.applications().stream()
+                .filter(layout::isLeftOut)
                 .sorted()
-                .map(name -> new LeftOut(directory, name).howToStart())
+                .map(name -> new ExternalApplication(directory, name).howToStart())
                 .collect(Collectors.joining());
         return leftOut
                 + """
@@ -257,13 +257,13 @@ public final class Platform {
 
     /// Until it is asked to stop. `scale` and `broker add` write what they want into the run directory.
     private void followChanges(Supervisor supervisor) throws InterruptedException {
-        record Wanted(Arrangement arrangement, Ports ports) {}
-        var current = new Wanted(arrangement, ports);
+        record Wanted(ProcessLayout layout, Ports ports) {}
+        var current = new Wanted(layout, ports);
         while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
             // The ports of new instances are written first, and so are read last.
-            var wanted = new Wanted(directory.arrangement(), directory.ports());
+            var wanted = new Wanted(directory.layout(), directory.ports());
             if (!wanted.equals(current)) {
-                supervisor.changeTo(new Processes(installation, wanted.ports()).supervised(wanted.arrangement()));
+                supervisor.changeTo(new Processes(installation, wanted.ports()).supervised(wanted.layout()));
                 current = wanted;
             }
         }
@@ -274,10 +274,10 @@ public final class Platform {
         var plan = new Processes(installation, ports);
         SharedSettings.overrides().forEach(startup::say);
         plan.writeSecrets();
-        plan.all(arrangement).stream()
+        plan.all(layout).stream()
                 .filter(process -> process.kind() == ProcessSpec.Kind.LEFT_OUT)
-                .forEach(process ->
-                        new LeftOut(directory, process.name()).writeVariables(process.environment(), System.getenv()));
+                .forEach(process -> new ExternalApplication(directory, process.name())
+                        .writeVariables(process.environment(), System.getenv()));
         if (!startup.startInfrastructure(
                 supervisor.ofKind(ProcessSpec.Kind.INFRASTRUCTURE, ProcessSpec.Kind.OPTIONAL))) {
             return false;
@@ -301,7 +301,7 @@ public final class Platform {
                         ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())) {
             startup.say("dropped the replication slot of an earlier start with --connect");
         }
-        startup.acceptMissingTables(arrangement.absent());
+        startup.acceptMissingTables(layout.absent());
         return startup.startServices(supervisor.ofKind(ProcessSpec.Kind.SERVICE));
     }
 
@@ -309,7 +309,7 @@ public final class Platform {
     private void requestStopAndWait() {
         stopRequested.countDown();
         try {
-            if (!stopped.await(PATIENCE_TO_STOP.toSeconds(), TimeUnit.SECONDS)) {
+            if (!stopped.await(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 System.err.println("highwater: not everything stopped in time");
             }
         } catch (InterruptedException e) {
@@ -321,7 +321,7 @@ public final class Platform {
     private int stopLeftOvers() {
         int count = 0;
         var names = new LinkedHashSet<String>();
-        new Processes(installation, ports).all(directory.arrangement()).forEach(process -> names.add(process.name()));
+        new Processes(installation, ports).all(directory.layout()).forEach(process -> names.add(process.name()));
         names.addAll(directory.processes());
         for (String process : names.reversed()) {
             var handle = directory.handle(process);
@@ -341,7 +341,7 @@ public final class Platform {
             return;
         }
         handle.destroyForcibly();
-        if (!ProcessExit.await(handle, PATIENCE_TO_STOP)) {
+        if (!ProcessExit.await(handle, STOP_TIMEOUT)) {
             throw new PlatformException("%s (pid %s) does not end. If another user has started it, stop it as that user"
                     .formatted(process, handle.pid()));
         }
@@ -349,20 +349,20 @@ public final class Platform {
 
     private void refuseIncomplete() {
         installation.refuseIncomplete(ports.isBrokerBundled());
-        if (arrangement.light()) {
+        if (layout.light()) {
             installation.hostJar();
         }
     }
 
     private void refuseUnusableCluster() {
         if (!ports.isBrokerBundled()) {
-            GivenCluster.refuseUnusable(ports.bootstrapServers(), System.getenv());
+            ExternalCluster.refuseUnusable(ports.bootstrapServers(), System.getenv());
         }
     }
 
     private void refuseTakenPorts() {
-        var taken = new ArrayList<>(ports.without(arrangement.absent()).taken());
-        taken.addAll(ports.takenOf(arrangement.furtherInstances()));
+        var taken = new ArrayList<>(ports.without(layout.absent()).taken());
+        taken.addAll(ports.takenOf(layout.furtherInstances()));
         if (!taken.isEmpty()) {
             throw new PlatformException(String.join("\nhighwater: ", taken));
         }

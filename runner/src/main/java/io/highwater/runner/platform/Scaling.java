@@ -2,14 +2,14 @@ package io.highwater.runner.platform;
 
 import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
 import io.highwater.runner.launch.Applications;
-import io.highwater.runner.launch.Health;
-import io.highwater.runner.topology.Arrangement;
+import io.highwater.runner.launch.HealthCheck;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
@@ -34,9 +34,9 @@ public record Scaling(RunDirectory directory, Duration patience, PrintStream out
     /// @param ports by name; only those of new instances count
     /// @throws PlatformException if that is impossible, and then nothing has changed; or if it takes too long
     public void scale(String service, int count, Map<String, Integer> ports) throws InterruptedException {
-        Arrangement before = request(service, count, ports);
+        ProcessLayout before = request(service, count, ports);
         for (Instance instance : Instance.upTo(Instance.MOST, service).subList(count, Instance.MOST)) {
-            await(instance, () -> new Holds(directory).isOffered(instance.name()) ? "does not stop" : "");
+            await(instance, () -> new ProcessControlFiles(directory).isOffered(instance.name()) ? "does not stop" : "");
             if (before.instancesOf(service).contains(instance)) {
                 out.println(instance.name() + " has stopped");
             }
@@ -44,24 +44,24 @@ public record Scaling(RunDirectory directory, Duration patience, PrintStream out
         for (Instance instance : Instance.upTo(count, service)) {
             if (!before.without().contains(instance.name())) {
                 int port = directory.ports().of(instance.name());
-                await(instance, Health.http(port, Applications.HEALTH));
+                await(instance, HealthCheck.http(port, Applications.HEALTH));
                 out.printf("%s is healthy at http://localhost:%s%n", instance.name(), port);
             }
         }
     }
 
     /// Returns the former arrangement. Commands that run at the same time take turns.
-    private Arrangement request(String service, int count, Map<String, Integer> given) {
+    private ProcessLayout request(String service, int count, Map<String, Integer> given) {
         Path lock = directory.folder("run").resolve("scale.lock");
         try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var _ = file.lock()) {
-            Arrangement before = directory.arrangement();
-            Arrangement after = before.scaled(service, count);
+            ProcessLayout before = directory.layout();
+            ProcessLayout after = before.scaled(service, count);
             requireStarted();
             var added = new ArrayList<>(after.instancesOf(service));
             added.removeAll(before.instancesOf(service));
             directory.writePorts(freePorts(added, given));
-            directory.writeArrangement(after);
+            directory.writeLayout(after);
             return before;
         } catch (IOException e) {
             throw new PlatformException("cannot use " + lock + ": " + FileFault.reason(lock, e), e);
@@ -90,7 +90,7 @@ public record Scaling(RunDirectory directory, Duration patience, PrintStream out
         }
     }
 
-    private void await(Instance instance, Health wanted) throws InterruptedException {
+    private void await(Instance instance, HealthCheck wanted) throws InterruptedException {
         long begin = System.nanoTime();
         for (String complaint = wanted.complaint(); !complaint.isEmpty(); complaint = wanted.complaint()) {
             requireStarted();

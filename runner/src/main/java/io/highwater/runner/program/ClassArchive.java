@@ -77,7 +77,7 @@ public final class ClassArchive {
     /// @throws InterruptedException after it has ended the JVM; there is no archive then
     public void write(String classList, Path log) throws IOException, InterruptedException {
         removeOtherVersions();
-        WholeFile.createUnlessThere(file("jar"), out -> new JarOutputStream(out, librariesAlone()).close());
+        AtomicFile.createUnlessThere(file("jar"), out -> new JarOutputStream(out, librariesAlone()).close());
         Path classes = Files.createTempFile(folder, version, ".classes");
         Path half = classes.resolveSibling(classes.getFileName() + ".half");
         try {

@@ -37,11 +37,11 @@ public record Programs(Path folder) {
                         .formatted(
                                 fingerprint(Stream.of(library)),
                                 library.getName().substring(LIBRARIES.length()));
-                WholeFile.createUnlessThere(folder.resolve(name), out -> copy(packed, library, out));
+                AtomicFile.createUnlessThere(folder.resolve(name), out -> copy(packed, library, out));
                 classPath.add(name);
             }
             Path plain = folder.resolve(fingerprint(packed.stream()) + "-" + jar.getFileName());
-            WholeFile.createUnlessThere(plain, out -> writeApplication(packed, classPath, out));
+            AtomicFile.createUnlessThere(plain, out -> writeApplication(packed, classPath, out));
             return Program.read(plain);
         }
     }

@@ -5,7 +5,7 @@ import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LedgerPage;
 import io.highwater.ledger.LedgerType;
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.demo.Persistence;
+import io.highwater.runner.demo.Retry;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.ShopServices;
@@ -36,7 +36,7 @@ final class LedgerClient {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5))
             .build();
-    private final Persistence retries = new Persistence(Duration.ofSeconds(4));
+    private final Retry retries = new Retry(Duration.ofSeconds(4));
     private final Addresses addresses;
 
     LedgerClient(Addresses addresses) {

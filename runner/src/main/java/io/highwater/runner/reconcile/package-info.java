@@ -1,4 +1,5 @@
-/// `./highwater reconcile`: reads the log and the ledgers, joins them on disk, and sends repairs. Start at `Reconcile`.
+/// `./highwater reconcile`: reads the log and the ledgers, joins them on disk, and sends repairs. Start at
+/// `Reconciler`.
 @NullMarked
 package io.highwater.runner.reconcile;
 

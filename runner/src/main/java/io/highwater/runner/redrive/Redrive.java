@@ -25,7 +25,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /// operator and why.
 public final class Redrive {
     static final String AUDIT = DeadLetterTopics.AUDIT;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration NOTES_KEPT = Duration.ofDays(365);
 
     private final Map<String, Object> cluster;
@@ -44,19 +44,19 @@ public final class Redrive {
     /// @param perSecond at most so many
     /// @param dryRun    only says what would be done
     /// @param reason    for the audit
-    public record Wish(String topic, String text, int perSecond, boolean dryRun, String reason) {}
+    public record Request(String topic, String text, int perSecond, boolean dryRun, String reason) {}
 
     /// Returns 0 when every letter that was meant is on its way, or was before.
-    public int run(Wish wish) throws InterruptedException {
+    public int run(Request request) throws InterruptedException {
         try {
-            return redrive(wish);
+            return redrive(request);
         } catch (ExecutionException e) {
             throw new PlatformException("the cluster does not do it: " + e.getCause(), e);
         }
     }
 
-    private int redrive(Wish wish) throws InterruptedException, ExecutionException {
-        var letters = waiting(wish);
+    private int redrive(Request request) throws InterruptedException, ExecutionException {
+        var letters = waiting(request);
         var sent = 0;
         var left = 0;
         try (var producer = new KafkaProducer<>(cluster, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -66,17 +66,19 @@ public final class Redrive {
                 if (letter.staysForGood()) {
                     out.printf("    stays: it was written back %s times and came again%n", letter.redrives());
                     left++;
-                } else if (wish.dryRun()) {
+                } else if (request.dryRun()) {
                     sent++;
                 } else {
-                    letter.writeBack(producer, System.getProperty("user.name"), wish.reason());
+                    letter.writeBack(producer, System.getProperty("user.name"), request.reason());
                     sent++;
-                    Thread.sleep(Duration.ofSeconds(1).dividedBy(wish.perSecond()));
+                    Thread.sleep(Duration.ofSeconds(1).dividedBy(request.perSecond()));
                 }
             }
         }
-        out.printf("%s dead letters %s written back to %s%n", sent, wish.dryRun() ? "would be" : "were", wish.topic());
-        if (!wish.dryRun()) {
+        out.printf(
+                "%s dead letters %s written back to %s%n",
+                sent, request.dryRun() ? "would be" : "were", request.topic());
+        if (!request.dryRun()) {
             trim(Instant.now().minus(NOTES_KEPT));
         }
         return left == 0 ? 0 : 1;
@@ -86,7 +88,7 @@ public final class Redrive {
     void trim(Instant before) throws InterruptedException {
         try (var admin = Admin.create(cluster);
                 var consumer = scanner()) {
-            new DeadLetterTopics(consumer, PATIENCE).trim(admin, before);
+            new DeadLetterTopics(consumer, TIMEOUT).trim(admin, before);
         } catch (ExecutionException | KafkaException e) {
             out.printf("old notes stay in %s: %s%n", AUDIT, e.getMessage());
         }
@@ -98,24 +100,24 @@ public final class Redrive {
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    private List<DeadLetter> waiting(Wish wish) throws InterruptedException, ExecutionException {
+    private List<DeadLetter> waiting(Request request) throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(cluster);
                 var consumer = scanner()) {
             var origins = DeadLetterTopics.origins(admin.listTopics().names().get());
-            if (!origins.contains(wish.topic())) {
+            if (!origins.contains(request.topic())) {
                 throw new PlatformException("'%s' has no dead letters; topics that have some: %s"
-                        .formatted(wish.topic(), String.join(", ", origins)));
+                        .formatted(request.topic(), String.join(", ", origins)));
             }
-            if (!wish.dryRun()) {
+            if (!request.dryRun()) {
                 AuditTopic.create(admin, AUDIT);
             }
             var letters = new ArrayList<DeadLetter>();
-            if (!new DeadLetterTopics(consumer, PATIENCE).visitWaiting(List.of(wish.topic()), letters::add)) {
+            if (!new DeadLetterTopics(consumer, TIMEOUT).visitWaiting(List.of(request.topic()), letters::add)) {
                 throw new PlatformException(
-                        "the dead letters could not be read in %s minutes".formatted(PATIENCE.toMinutes()));
+                        "the dead letters could not be read in %s minutes".formatted(TIMEOUT.toMinutes()));
             }
             return letters.stream()
-                    .filter(letter -> letter.mentions(wish.text()))
+                    .filter(letter -> letter.mentions(request.text()))
                     .toList();
         }
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Every failure is a [PlatformException] that names the Secret.
 public final class KubernetesApi {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int NOT_FOUND = 404;
 
     private final JsonMapper json = JsonMapper.builder().build();
@@ -71,7 +71,7 @@ public final class KubernetesApi {
         return HttpRequest.newBuilder(
                         server.resolve("/api/v1/namespaces/%s/secrets/%s".formatted(namespace(), resource)))
                 .header("Authorization", "Bearer " + account.read("token").strip())
-                .timeout(PATIENCE);
+                .timeout(TIMEOUT);
     }
 
     private HttpResponse<String> send(String secret, HttpRequest.Builder request) throws InterruptedException {

@@ -2,13 +2,13 @@ package io.highwater.runner.supervision;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
 import io.highwater.runner.launch.ProcessSpec;
+import io.highwater.runner.output.LogAggregator;
 import io.highwater.runner.output.Logs;
-import io.highwater.runner.output.Narrator;
-import io.highwater.runner.supervision.Progress.State;
+import io.highwater.runner.supervision.StartupProgress.State;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts processes as [Progress] says, and tells how far they are. It gives up only optional ones. If the start
+/// Starts processes as [StartupProgress] says, and tells how far they are. It gives up only optional ones. If the start
 /// stands still, it says why and goes on waiting.
 ///
 /// Thread-safety: none.
@@ -52,24 +52,24 @@ public final class Startup {
     private final Set<String> started = new HashSet<>();
     private final Set<String> failed = new HashSet<>();
     private final RunDirectory directory;
-    private final Narrator narrator;
+    private final LogAggregator logAggregator;
     private final StartReport report;
     private final CountDownLatch stopRequested;
-    private final Duration patience;
+    private final Duration timeout;
     private List<String> acceptedComplaints = List.of();
 
-    /// @param patience how long the start may stand still before that is reported
+    /// @param timeout how long the start may stand still before that is reported
     public Startup(
             RunDirectory directory,
-            Narrator narrator,
+            LogAggregator logAggregator,
             StartReport report,
             CountDownLatch stopRequested,
-            Duration patience) {
+            Duration timeout) {
         this.directory = directory;
-        this.narrator = narrator;
+        this.logAggregator = logAggregator;
         this.report = report;
         this.stopRequested = stopRequested;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /// All at once, because the brokers need each other. Returns whether all are healthy, false if asked to stop.
@@ -94,13 +94,13 @@ public final class Startup {
     }
 
     public void say(String line) {
-        narrator.say(line);
+        logAggregator.say(line);
         report.add(line);
         telling.restart();
     }
 
     private void warn(String line) {
-        narrator.warn(line);
+        logAggregator.warn(line);
         report.add(line);
         telling.restart();
     }
@@ -111,8 +111,8 @@ public final class Startup {
     }
 
     private boolean start(List<SupervisedProcess> processes, int atOnce) throws InterruptedException {
-        var progress =
-                new Progress(processes.stream().map(SupervisedProcess::name).toList(), atOnce, patience, now());
+        var progress = new StartupProgress(
+                processes.stream().map(SupervisedProcess::name).toList(), atOnce, timeout, now());
         var measuring = new Every(MEASURE_EVERY);
         boolean stoodStill = false;
         while (!progress.isDone()) {
@@ -140,11 +140,11 @@ public final class Startup {
     }
 
     private static void eachStarting(
-            Progress progress, List<SupervisedProcess> processes, Consumer<SupervisedProcess> action) {
+            StartupProgress progress, List<SupervisedProcess> processes, Consumer<SupervisedProcess> action) {
         named(progress.processes(State.WORKING, State.IDLE), processes).forEach(action);
     }
 
-    private static void measure(SupervisedProcess process, Progress progress) {
+    private static void measure(SupervisedProcess process, StartupProgress progress) {
         if (process.isPreparing()) {
             progress.preparing(process.name(), now());
         } else {
@@ -155,7 +155,7 @@ public final class Startup {
         }
     }
 
-    private void checkHealth(SupervisedProcess process, Progress progress) {
+    private void checkHealth(SupervisedProcess process, StartupProgress progress) {
         for (ProcessSpec part : starting(process)) {
             if (part.health().isWell()) {
                 started.add(part.name());
@@ -169,12 +169,12 @@ public final class Startup {
         }
     }
 
-    private void checkFailure(SupervisedProcess process, Progress progress) {
+    private void checkFailure(SupervisedProcess process, StartupProgress progress) {
         if (process.spec().kind() == ProcessSpec.Kind.OPTIONAL) {
             if (process.lastEnd().isPresent() || progress.standsStill(now())) {
                 warn(StartReport.leftOut(process.name(), cause(process)));
                 process.stop();
-                new Holds(directory).withdraw(process.name());
+                new ProcessControlFiles(directory).withdraw(process.name());
                 progress.remove(process.name());
             }
         } else if (process.lastEnd().isPresent() && failed.add(process.name())) {
@@ -218,7 +218,7 @@ public final class Startup {
                 .toList();
     }
 
-    private String overview(Progress progress, List<SupervisedProcess> processes) {
+    private String overview(StartupProgress progress, List<SupervisedProcess> processes) {
         var starting = new StringJoiner(", ");
         for (SupervisedProcess process : named(progress.processes(State.WORKING, State.IDLE), processes)) {
             ProcessSpec next = starting(process).getFirst();
@@ -246,7 +246,7 @@ public final class Startup {
     }
 
     private String diagnosis(List<SupervisedProcess> sick) {
-        var message = new StringBuilder("no progress for %s s:".formatted(patience.toSeconds()));
+        var message = new StringBuilder("no progress for %s s:".formatted(timeout.toSeconds()));
         for (SupervisedProcess process : sick) {
             Stream.concat(Stream.of(process.spec()), starting(process).stream())
                     .distinct()

@@ -1,10 +1,10 @@
 package io.highwater.runner.supervision;
 
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.ProcessSpec;
-import io.highwater.runner.output.Narrator;
+import io.highwater.runner.output.LogAggregator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -29,11 +29,11 @@ final class SupervisedProcess {
     /// A process that lived this long has recovered: its next end starts with the first pause again.
     private static final Duration STEADY = Duration.ofSeconds(30);
 
-    private static final Duration PATIENCE_TO_STOP = Duration.ofSeconds(45);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(45);
 
     private final ProcessSpec spec;
     private final RunDirectory directory;
-    private final Narrator narrator;
+    private final LogAggregator logAggregator;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final AtomicReference<@Nullable Process> current = new AtomicReference<>();
     private final AtomicInteger restarts = new AtomicInteger();
@@ -41,10 +41,10 @@ final class SupervisedProcess {
     private volatile @Nullable String lastEnd;
     private @Nullable Thread watcher;
 
-    SupervisedProcess(ProcessSpec spec, RunDirectory directory, Narrator narrator) {
+    SupervisedProcess(ProcessSpec spec, RunDirectory directory, LogAggregator logAggregator) {
         this.spec = spec;
         this.directory = directory;
-        this.narrator = narrator;
+        this.logAggregator = logAggregator;
     }
 
     ProcessSpec spec() {
@@ -81,9 +81,9 @@ final class SupervisedProcess {
     }
 
     void start() {
-        narrator.follow(spec.name());
-        spec.hosted().forEach(application -> narrator.follow(application.name()));
-        new Holds(directory).offer(spec.name(), spec.probes(directory.ports()));
+        logAggregator.follow(spec.name());
+        spec.hosted().forEach(application -> logAggregator.follow(application.name()));
+        new ProcessControlFiles(directory).offer(spec.name(), spec.probes(directory.ports()));
         watcher = Thread.ofPlatform().name("watch-" + spec.name()).start(this::watch);
     }
 
@@ -120,7 +120,7 @@ final class SupervisedProcess {
             Duration lived = Duration.ofNanos(System.nanoTime() - begin);
             pause = lived.compareTo(STEADY) > 0 ? FIRST_PAUSE : pause;
             restarts.incrementAndGet();
-            narrator.warn(String.format(
+            logAggregator.warn(String.format(
                     Locale.ROOT, "%s %s; starting it again in %.1f s", spec.name(), end, pause.toMillis() / 1e3));
             if (pauseUnlessStopping(pause)) {
                 return;
@@ -144,12 +144,12 @@ final class SupervisedProcess {
 
     /// Returns whether it was held.
     private boolean waitWhileHeld(String end) {
-        var holds = new Holds(directory);
+        var holds = new ProcessControlFiles(directory);
         var until = holds.heldUntil(spec.name());
         if (until.isEmpty()) {
             return false;
         }
-        narrator.warn("%s %s; it stays down until %s".formatted(spec.name(), end, until.get()));
+        logAggregator.warn("%s %s; it stays down until %s".formatted(spec.name(), end, until.get()));
         while (holds.heldUntil(spec.name()).isPresent()) {
             if (pauseUnlessStopping(FIRST_PAUSE)) {
                 break;
@@ -218,9 +218,9 @@ final class SupervisedProcess {
     private void terminate(Process running) {
         Signals.askToEnd(spec.name(), running.toHandle());
         try {
-            if (!running.waitFor(PATIENCE_TO_STOP.toMillis(), TimeUnit.MILLISECONDS)) {
-                narrator.warn(
-                        "%s did not stop in %s s and is killed".formatted(spec.name(), PATIENCE_TO_STOP.toSeconds()));
+            if (!running.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                logAggregator.warn(
+                        "%s did not stop in %s s and is killed".formatted(spec.name(), STOP_TIMEOUT.toSeconds()));
                 running.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {

@@ -1,9 +1,9 @@
 package io.highwater.runner.supervision;
 
-import io.highwater.runner.directory.Holds;
+import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.ProcessSpec;
-import io.highwater.runner.output.Narrator;
+import io.highwater.runner.output.LogAggregator;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,13 +13,13 @@ import java.util.List;
 public final class Supervisor {
     private final List<SupervisedProcess> processes = new ArrayList<>();
     private final RunDirectory directory;
-    private final Narrator narrator;
+    private final LogAggregator logAggregator;
 
     /// @param initial the caller starts these, in an order of its own
-    public Supervisor(List<ProcessSpec> initial, RunDirectory directory, Narrator narrator) {
+    public Supervisor(List<ProcessSpec> initial, RunDirectory directory, LogAggregator logAggregator) {
         this.directory = directory;
-        this.narrator = narrator;
-        initial.forEach(spec -> processes.add(new SupervisedProcess(spec, directory, narrator)));
+        this.logAggregator = logAggregator;
+        initial.forEach(spec -> processes.add(new SupervisedProcess(spec, directory, logAggregator)));
     }
 
     public List<SupervisedProcess> ofKind(ProcessSpec.Kind... kinds) {
@@ -34,15 +34,15 @@ public final class Supervisor {
         var surplus = processes.stream()
                 .filter(process -> !names.contains(process.name()))
                 .toList();
-        surplus.forEach(process -> narrator.say("stopping " + process.name()));
+        surplus.forEach(process -> logAggregator.say("stopping " + process.name()));
         stopTogether(surplus);
-        surplus.forEach(process -> new Holds(directory).withdraw(process.name()));
+        surplus.forEach(process -> new ProcessControlFiles(directory).withdraw(process.name()));
         processes.removeAll(surplus);
 
         for (ProcessSpec spec : wanted) {
             if (processes.stream().noneMatch(process -> process.name().equals(spec.name()))) {
-                narrator.say("starting " + spec.name());
-                var added = new SupervisedProcess(spec, directory, narrator);
+                logAggregator.say("starting " + spec.name());
+                var added = new SupervisedProcess(spec, directory, logAggregator);
                 processes.add(added);
                 added.start();
             }
@@ -51,10 +51,10 @@ public final class Supervisor {
 
     /// Services first, all at once; then what they stand on.
     public void stopAll() {
-        narrator.say("stopping");
+        logAggregator.say("stopping");
         stopTogether(ofKind(ProcessSpec.Kind.SERVICE));
         stopTogether(ofKind(ProcessSpec.Kind.INFRASTRUCTURE, ProcessSpec.Kind.OPTIONAL));
-        narrator.say("stopped");
+        logAggregator.say("stopped");
     }
 
     private static void stopTogether(List<SupervisedProcess> processes) {

@@ -3,8 +3,8 @@ package io.highwater.runner.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class RunDirectoryTest {
         Files.writeString(root.resolve("run/arrangement.properties"), "without=gone\ngone=2\n");
 
         assertThat(directory.ports()).isEqualTo(Ports.of(7, Map.of()));
-        assertThat(directory.arrangement()).isEqualTo(Arrangement.USUAL);
+        assertThat(directory.layout()).isEqualTo(ProcessLayout.USUAL);
     }
 
     @Test

@@ -6,8 +6,8 @@ import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.DeploymentFiles;
 import io.highwater.runner.directory.RunDirectory;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.SharedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class ComposeFileTest {
         processes = new Processes(
                         new Installation(CHECKOUT, new RunDirectory(data)),
                         Ports.of(0, Map.of()).withConnect(0))
-                .supervised(Arrangement.USUAL);
+                .supervised(ProcessLayout.USUAL);
     }
 
     @Test

@@ -57,7 +57,7 @@ class CountsTest {
                 .isPositive();
     }
 
-    private static Consumption.Share service(String roundTrips, String transactions) {
+    private static ResourceUsage.Share service(String roundTrips, String transactions) {
         return share(Optional.of(Counters.parse("""
             # TYPE highwater_jdbc_round_trips_total counter
             highwater_jdbc_round_trips_total %s
@@ -65,7 +65,7 @@ class CountsTest {
             """.formatted(roundTrips, transactions))));
     }
 
-    private static Consumption.Share broker(int fetches, int produces) {
+    private static ResourceUsage.Share broker(int fetches, int produces) {
         return share(Optional.of(Counters.parse("""
             highwater_requests_total{api="Fetch"} %s
             highwater_requests_total{api="Produce"} %s
@@ -73,13 +73,14 @@ class CountsTest {
             """.formatted(fetches, produces))));
     }
 
-    private static Consumption.Share share(Optional<Counters> counters) {
-        return new Consumption.Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, counters);
+    private static ResourceUsage.Share share(Optional<Counters> counters) {
+        return new ResourceUsage.Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, counters);
     }
 
-    private static String report(Map<String, Consumption.Share> before, Map<String, Consumption.Share> after) {
+    private static String report(Map<String, ResourceUsage.Share> before, Map<String, ResourceUsage.Share> after) {
         var printed = new ByteArrayOutputStream();
-        new Counts(new Consumption(before), new Consumption(after), 10).print(new PrintStream(printed, true, UTF_8));
+        new Counts(new ResourceUsage(before), new ResourceUsage(after), 10)
+                .print(new PrintStream(printed, true, UTF_8));
         return printed.toString(UTF_8);
     }
 }

@@ -48,7 +48,7 @@ class LinesTest {
 
     @Test
     void aLineFromTheFutureWaitsOnlyOneRound() {
-        var order = new TimeOrder();
+        var order = new LineSorter();
         Line line = parser.parse("03:00:00.000 INFO early");
 
         assertThat(order.next(List.of(line))).isEmpty();

@@ -9,8 +9,8 @@ import io.highwater.runner.directory.StartReport;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.launch.Processes;
-import io.highwater.runner.topology.Arrangement;
 import io.highwater.runner.topology.Ports;
+import io.highwater.runner.topology.ProcessLayout;
 import io.highwater.runner.topology.ShopServices;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +33,7 @@ class ScalingTest {
         directory = new RunDirectory(data);
         scaling = new Scaling(directory, Duration.ZERO, System.out);
         directory.writeRunner();
-        directory.writeArrangement(new Arrangement(true, Set.of(ShopServices.PAYMENT)));
+        directory.writeLayout(new ProcessLayout(true, Set.of(ShopServices.PAYMENT)));
         new StartReport(directory).end(StartReport.Outcome.HEALTHY);
     }
 
@@ -51,7 +51,7 @@ class ScalingTest {
                 .isInstanceOf(PlatformException.class)
                 .hasMessageContaining(advice)
                 .hasMessageNotContaining("\n");
-        assertThat(directory.arrangement().scale()).isEmpty();
+        assertThat(directory.layout().scale()).isEmpty();
     }
 
     @Test
@@ -70,21 +70,21 @@ class ScalingTest {
             assertThatThrownBy(() -> scaling.scale(ShopServices.PAYMENT, 2, given))
                     .hasMessageContaining("is taken")
                     .hasMessageContaining("--port payment-service-2=NUMBER");
-            assertThat(directory.arrangement().scale()).isEmpty();
+            assertThat(directory.layout().scale()).isEmpty();
         }
 
         assertThatThrownBy(() -> scaling.scale(ShopServices.PAYMENT, 2, given))
                 .hasMessageContaining("./highwater logs payment-service-2");
         assertThat(directory.ports().byName()).containsAllEntriesOf(given);
-        assertThat(directory.arrangement().instancesOf(ShopServices.PAYMENT)).hasSize(2);
+        assertThat(directory.layout().instancesOf(ShopServices.PAYMENT)).hasSize(2);
     }
 
     @Test
     void furtherInstancesOfALightPlatformAreProcessesWithTheirOwnPortsAndFolders() {
-        var arrangement = new Arrangement(true, Set.of(), Map.of(Ports.RELAY, 3));
+        var layout = new ProcessLayout(true, Set.of(), Map.of(Ports.RELAY, 3));
 
-        var processes = new Processes(new Installation(Path.of(".."), directory), Ports.of(1_000, Map.of()))
-                .supervised(arrangement);
+        var processes =
+                new Processes(new Installation(Path.of(".."), directory), Ports.of(1_000, Map.of())).supervised(layout);
 
         assertThat(processes)
                 .extracting(ProcessSpec::name)

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.runner.PlatformException;
-import io.highwater.runner.redrive.Redrive.Wish;
+import io.highwater.runner.redrive.Redrive.Request;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -61,11 +61,11 @@ class RedriveIT {
         bury("second", "out of patience", "0");
         bury("third", "no such column", "3");
 
-        assertThat(redrive(new Wish("orders", "no such column", 1_000, true, "")))
+        assertThat(redrive(new Request("orders", "no such column", 1_000, true, "")))
                 .isEqualTo(1);
-        assertThat(redrive(new Wish("orders", "no such column", 1_000, false, "mended")))
+        assertThat(redrive(new Request("orders", "no such column", 1_000, false, "mended")))
                 .isEqualTo(1);
-        assertThat(redrive(new Wish("orders", "no such column", 1_000, false, "again")))
+        assertThat(redrive(new Request("orders", "no such column", 1_000, false, "again")))
                 .isEqualTo(1);
 
         assertThat(read("orders")).singleElement().satisfies(message -> {
@@ -90,7 +90,7 @@ class RedriveIT {
     @Order(2)
     void oldNotesGoWithTheirLettersAndNeverBeforeThem() throws Exception {
         bury("fourth", "no such table", "0");
-        redrive(new Wish("orders", "no such table", 1_000, false, "behind two that wait"));
+        redrive(new Request("orders", "no such table", 1_000, false, "behind two that wait"));
         assertThat(read(Redrive.AUDIT)).hasSize(2);
 
         new Redrive(cluster(), new PrintStream(said, true, UTF_8))
@@ -114,20 +114,20 @@ class RedriveIT {
             bury("new", "no such row", "0");
         }
 
-        redrive(new Wish("orders", "", 1_000, true, ""));
+        redrive(new Request("orders", "", 1_000, true, ""));
 
         assertThat(said.toString(UTF_8)).contains("4 dead letters would be written back");
     }
 
     @Test
     void aTopicWithoutDeadLettersIsNamed() {
-        assertThatThrownBy(() -> redrive(new Wish("ordres", "", 1, false, "")))
+        assertThatThrownBy(() -> redrive(new Request("ordres", "", 1, false, "")))
                 .isInstanceOf(PlatformException.class)
                 .hasMessageContaining("'ordres' has no dead letters");
     }
 
-    private int redrive(Wish wish) throws InterruptedException {
-        return new Redrive(cluster(), new PrintStream(said, true, UTF_8)).run(wish);
+    private int redrive(Request request) throws InterruptedException {
+        return new Redrive(cluster(), new PrintStream(said, true, UTF_8)).run(request);
     }
 
     private static Map<String, Object> cluster() {

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.directory.StartReport;
-import io.highwater.runner.launch.Health;
+import io.highwater.runner.launch.HealthCheck;
 import io.highwater.runner.launch.ProcessSpec;
-import io.highwater.runner.output.Narrator;
+import io.highwater.runner.output.LogAggregator;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.ShopServices;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ class StartupIT {
         var report = new StartReport(directory);
         report.clear();
         var complaint = new AtomicReference<>("waits for its database");
-        try (var narrator = new Narrator(directory, false)) {
+        try (var logAggregator = new LogAggregator(directory, false)) {
             var processes = List.of(
-                    new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, narrator),
-                    new SupervisedProcess(sleeper(ShopServices.SAGA, complaint::get), directory, narrator));
-            var startup = new Startup(directory, narrator, report, new CountDownLatch(1), Duration.ofSeconds(1));
+                    new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, logAggregator),
+                    new SupervisedProcess(sleeper(ShopServices.SAGA, complaint::get), directory, logAggregator));
+            var startup = new Startup(directory, logAggregator, report, new CountDownLatch(1), Duration.ofSeconds(1));
             var start = new FutureTask<>(() -> startup.startServices(processes));
             Thread.ofVirtual().start(start);
             try {
@@ -69,13 +69,13 @@ class StartupIT {
         var directory = new RunDirectory(data);
         var report = new StartReport(directory);
         report.clear();
-        try (var narrator = new Narrator(directory, false)) {
+        try (var logAggregator = new LogAggregator(directory, false)) {
             var cache = new SupervisedProcess(
                     sick(Ports.REDIS, ProcessSpec.Kind.OPTIONAL, () -> List.of("sh", "-c", script)),
                     directory,
-                    narrator);
-            var startup =
-                    new Startup(directory, narrator, report, new CountDownLatch(1), Duration.ofSeconds(timeoutSeconds));
+                    logAggregator);
+            var startup = new Startup(
+                    directory, logAggregator, report, new CountDownLatch(1), Duration.ofSeconds(timeoutSeconds));
 
             assertThat(startup.startInfrastructure(List.of(cache))).isTrue();
 
@@ -93,14 +93,14 @@ class StartupIT {
         var report = new StartReport(directory);
         report.clear();
         var stop = new CountDownLatch(1);
-        try (var narrator = new Narrator(directory, false)) {
+        try (var logAggregator = new LogAggregator(directory, false)) {
             var database = new SupervisedProcess(
                     sick(Ports.POSTGRES, ProcessSpec.Kind.INFRASTRUCTURE, () -> {
                         throw new UnsupportedOperationException("riscv64");
                     }),
                     directory,
-                    narrator);
-            var startup = new Startup(directory, narrator, report, stop, Duration.ofHours(1));
+                    logAggregator);
+            var startup = new Startup(directory, logAggregator, report, stop, Duration.ofHours(1));
             var start = new FutureTask<>(() -> startup.startInfrastructure(List.of(database)));
             Thread.ofVirtual().start(start);
             try {
@@ -122,8 +122,8 @@ class StartupIT {
         var directory = new RunDirectory(data);
         directory.folder("run/" + ShopServices.ORDER + ".pid.new");
         var before = ProcessHandle.current().children().toList();
-        try (var narrator = new Narrator(directory, false)) {
-            var process = new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, narrator);
+        try (var logAggregator = new LogAggregator(directory, false)) {
+            var process = new SupervisedProcess(sleeper(ShopServices.ORDER, () -> ""), directory, logAggregator);
             process.start();
             await().atMost(Duration.ofMinutes(2)).until(() -> process.restarts() > 1);
 
@@ -137,7 +137,7 @@ class StartupIT {
         return new ProcessSpec(name, kind, command, Map.of(), () -> "does not answer", "");
     }
 
-    private static ProcessSpec sleeper(String name, Health health) {
+    private static ProcessSpec sleeper(String name, HealthCheck health) {
         return new ProcessSpec(name, ProcessSpec.Kind.SERVICE, () -> List.of("sleep", "600"), Map.of(), health, "");
     }
 }

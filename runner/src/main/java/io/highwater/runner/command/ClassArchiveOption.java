@@ -1,0 +1,17 @@
+package io.highwater.runner.command;
+
+import picocli.CommandLine.Option;
+
+/// Of commands that start services.
+final class ClassArchiveOption {
+    @Option(
+            names = "--no-class-archives",
+            description =
+                    "Writes no class archives in the background after the start. Without them the next start takes"
+                            + " twice the work.")
+    private boolean left;
+
+    boolean areWritten() {
+        return !left;
+    }
+}

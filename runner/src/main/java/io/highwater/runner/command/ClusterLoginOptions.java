@@ -1,0 +1,24 @@
+package io.highwater.runner.command;
+
+import io.highwater.kafka.AccessSettings;
+import io.highwater.runner.PlatformException;
+import java.util.Map;
+
+/// How to log in to a Kafka cluster.
+final class ClusterLoginOptions {
+    static final String DESCRIPTION =
+            "A file with the client properties for it; HIGHWATER_KAFKA_* in the environment by default.";
+
+    private ClusterLoginOptions() {}
+
+    /// The client properties of a file, or those of the environment where no file is given.
+    static Map<String, String> of(String file) {
+        try {
+            return file.isEmpty()
+                    ? AccessSettings.ofEnvironment(System.getenv())
+                    : AccessSettings.clientProperties(Map.of("properties.file", file));
+        } catch (IllegalArgumentException e) {
+            throw new PlatformException(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.highwater.runner.directory;
+
+import io.highwater.files.FileFault;
+import io.highwater.runner.PlatformException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The files in `run/` through which the console watches processes and keeps them down. `NAME.probe` has the addresses
+/// at which a process answers, one in a line. While `NAME.hold` exists, the process is not started again; the file
+/// may say until when.
+public record ProcessControlFiles(RunDirectory directory) {
+    /// A new run starts all of its processes, and may have other ones than the last.
+    public void clear() {
+        Path folder = directory.folder("run");
+        try (var files = Files.newDirectoryStream(folder, "*.{probe,hold}")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw unwritable(folder, e);
+        }
+    }
+
+    public void offer(String process, List<String> addresses) {
+        Path file = file(process + ".probe");
+        try {
+            Files.write(file, addresses);
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
+    }
+
+    /// Whether the runner has taken the process on, and has not stopped it for good.
+    public boolean isOffered(String process) {
+        return Files.exists(file(process + ".probe"));
+    }
+
+    public void withdraw(String process) {
+        release(process);
+        delete(file(process + ".probe"));
+    }
+
+    /// Keeps a process down from its next end on.
+    ///
+    /// @param until ends the sentence "it stays down until" in the log
+    public void hold(String process, String until) {
+        Path file = file(process + ".hold");
+        try {
+            Files.writeString(file, until);
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
+    }
+
+    public void release(String process) {
+        delete(file(process + ".hold"));
+    }
+
+    /// Empty if the process is not held.
+    public Optional<String> heldUntil(String process) {
+        try {
+            String until = Files.readString(file(process + ".hold"));
+            return Optional.of(until.isBlank() ? "it is started in the console" : until);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Path file(String name) {
+        return directory.folder("run").resolve(name);
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
+    }
+
+    private static PlatformException unwritable(Path path, IOException cause) {
+        return new PlatformException("cannot write " + path + ": " + FileFault.reason(path, cause), cause);
+    }
+}

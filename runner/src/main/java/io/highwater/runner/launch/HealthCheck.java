@@ -1,0 +1,148 @@
+package io.highwater.runner.launch;
+
+import io.highwater.runner.secure.Secrets;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Asks a process how it is. Blocks for a few seconds at most.
+public interface HealthCheck {
+    /// `""` when it is well, else what is wrong in a few words.
+    String complaint();
+
+    default boolean isWell() {
+        return complaint().isEmpty();
+    }
+
+    static HealthCheck http(int port, String path) {
+        return new Http(URI.create("http://localhost:" + port + path));
+    }
+
+    /// Names the first that is not well.
+    static HealthCheck ofAll(List<ProcessSpec> parts) {
+        return () -> parts.stream()
+                .filter(part -> !part.health().isWell())
+                .findFirst()
+                .map(part -> "waits for " + part.name())
+                .orElse("");
+    }
+
+    static HealthCheck postgres(int port, Secrets secrets) {
+        return () -> {
+            DriverManager.setLoginTimeout(3);
+            try (var connection = DriverManager.getConnection(
+                            "jdbc:postgresql://localhost:" + port + "/postgres", secrets.postgresLogin());
+                    var statement = connection.createStatement()) {
+                statement.execute("SELECT 1");
+                return "";
+            } catch (SQLException e) {
+                return "28P01".equals(e.getSQLState())
+                        ? "refuses the password postgres.postgres in " + secrets.folder()
+                        : "does not accept connections on port " + port;
+            }
+        };
+    }
+
+    static HealthCheck redis(int port) {
+        return () -> {
+            try (var socket = new Socket()) {
+                socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 2_000);
+                socket.setSoTimeout(2_000);
+                socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
+                byte[] answer = socket.getInputStream().readNBytes(5);
+                // With a password it answers -NOAUTH.
+                return new String(answer, StandardCharsets.US_ASCII).matches("\\+PONG|-NOAU")
+                        ? ""
+                        : "does not answer PING";
+            } catch (IOException e) {
+                return "does not answer on port " + port;
+            }
+        };
+    }
+
+    /// Whether one of the addresses of a cluster, `host:port,host:port`, accepts connections.
+    static HealthCheck anyPort(String addresses) {
+        return () -> {
+            for (String address : addresses.split(",")) {
+                if (accepts(address.strip())) {
+                    return "";
+                }
+            }
+            return "does not accept connections at " + addresses;
+        };
+    }
+
+    private static boolean accepts(String address) {
+        int colon = address.lastIndexOf(':');
+        try (var socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
+                    2_000);
+            return true;
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            return false;
+        }
+    }
+
+    /// A page that answers 200.
+    record Http(URI page) implements HealthCheck {
+        /// Made by the first check: commands that only list the processes do not pay for it.
+        private static final class Shared {
+            static final HttpClient CLIENT = HttpClient.newBuilder()
+                    .connectTimeout(Duration.ofSeconds(3))
+                    .build();
+        }
+
+        @Override
+        public String complaint() {
+            try {
+                var response = Shared.CLIENT.send(
+                        HttpRequest.newBuilder(page)
+                                .timeout(Duration.ofSeconds(5))
+                                .build(),
+                        BodyHandlers.ofString());
+                return response.statusCode() == 200
+                        ? ""
+                        : "answers " + response.statusCode() + " " + trouble(response.body());
+            } catch (IOException e) {
+                return "does not answer on port " + page.getPort();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return "was not asked to the end";
+            }
+        }
+
+        /// Of Spring Boot's health page only the components that are not up; any other page as it is.
+        static String trouble(String page) {
+            try {
+                String components = JsonMapper.shared()
+                        .readTree(page)
+                        .path("components")
+                        .propertyStream()
+                        .filter(component -> !component
+                                .getValue()
+                                .path("status")
+                                .asString("")
+                                .equals("UP"))
+                        .map(component -> component.getKey() + " " + component.getValue())
+                        .collect(Collectors.joining(", "));
+                return components.isEmpty() ? page.strip() : components;
+            } catch (JacksonException e) {
+                return page.strip();
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.highwater.runner.program;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+
+/// Files that are whole or absent, whenever their writer is killed.
+final class AtomicFile {
+    private AtomicFile() {}
+
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /// Synchronized, because a file that is replaced gets a new date, and that voids a [ClassArchive].
+    static synchronized void createUnlessThere(Path file, Content content) throws IOException {
+        if (Files.exists(file)) {
+            return;
+        }
+        Files.createDirectories(file.resolveSibling(".").normalize());
+        Path half = file.resolveSibling(UUID.randomUUID() + ".half");
+        try {
+            try (var out = new BufferedOutputStream(Files.newOutputStream(half), 1 << 16)) {
+                content.writeTo(out);
+            }
+            Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(half);
+        }
+    }
+}
