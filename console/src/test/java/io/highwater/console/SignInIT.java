@@ -17,7 +17,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import java.io.IOException;
 import java.net.HttpCookie;
 import java.net.InetAddress;
@@ -140,7 +140,7 @@ class SignInIT {
     void anActionIsLoggedBeforeItIsSentAndWithoutAnAnswerItsResultIsUnknown() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         log.start();
-        ((Logger) LoggerFactory.getLogger(Audit.class)).addAppender(log);
+        ((Logger) LoggerFactory.getLogger(AuditLog.class)).addAppender(log);
         var loggedAtArrival = new CompletableFuture<Integer>();
         others.createContext("/actuator/relay/orders", call -> {
             loggedAtArrival.complete(log.list.size());

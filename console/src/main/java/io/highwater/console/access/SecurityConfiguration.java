@@ -43,19 +43,20 @@ class SecurityConfiguration {
                         .permitAll()
                         .anyRequest()
                         .hasAuthority("SCOPE_operator"))
-                .oauth2ResourceServer(server -> server.bearerTokenResolver(request -> BrowserToken.of(request, signIns))
+                .oauth2ResourceServer(server -> server.bearerTokenResolver(
+                                request -> BrowserTokenResolver.of(request, signIns))
                         .jwt(jwt -> jwt.decoder(token -> decode(tokens, token)))
                         .withObjectPostProcessor(form))
                 .exceptionHandling(
                         errors -> errors.authenticationEntryPoint(form).accessDeniedHandler(form))
                 .logout(logout -> logout.logoutRequestMatcher(
                                 PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-out"))
-                        .addLogoutHandler((request, _, _) -> signIns.end(BrowserToken.cookie(request)))
-                        .deleteCookies(BrowserToken.COOKIE)
+                        .addLogoutHandler((request, _, _) -> signIns.end(BrowserTokenResolver.cookie(request)))
+                        .deleteCookies(BrowserTokenResolver.COOKIE)
                         .logoutSuccessHandler(
                                 (_, response, _) -> response.sendRedirect("/", HttpStatus.SEE_OTHER.value())))
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                // BrowserGuard refuses the forms of other sites, also where there is no login.
+                // CrossSiteRequestFilter refuses the forms of other sites, also where there is no login.
                 .csrf(AbstractHttpConfigurer::disable)
                 .build();
     }

@@ -45,7 +45,7 @@ final class SignInController {
             return new ModelAndView(
                     "sign-in", Map.of("problem", problem, "target", target, "operator", false), HttpStatus.BAD_REQUEST);
         }
-        var cookie = ResponseCookie.from(BrowserToken.COOKIE, signIns.begin(operator.token()))
+        var cookie = ResponseCookie.from(BrowserTokenResolver.COOKIE, signIns.begin(operator.token()))
                 .path("/")
                 .httpOnly(true)
                 .sameSite("Lax")

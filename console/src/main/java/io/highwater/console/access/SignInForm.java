@@ -45,8 +45,8 @@ final class SignInForm
                         request,
                         response,
                         HttpStatus.UNAUTHORIZED,
-                        BrowserToken.SIGN_IN.matches(request)
-                                        || BrowserToken.cookie(request).isEmpty()
+                        BrowserTokenResolver.SIGN_IN.matches(request)
+                                        || BrowserTokenResolver.cookie(request).isEmpty()
                                 ? "The token is malformed, has expired, or is not for this platform."
                                 : "Your sign-in has ended: its token has expired, or the console was restarted.");
             default -> show(request, response, HttpStatus.UNAUTHORIZED, "");
@@ -73,7 +73,7 @@ final class SignInForm
 
     /// The page that follows the sign-in.
     private static String target(HttpServletRequest request) {
-        if (BrowserToken.SIGN_IN.matches(request)) {
+        if (BrowserTokenResolver.SIGN_IN.matches(request)) {
             return Objects.toString(request.getParameter("target"), "/");
         }
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// @param gaps why the diagnosis may be incomplete
 /// @param refusing why admission control refuses new orders. That is no stop: it keeps the flow going
 /// @param losses which records listeners have missed. They go on, so that is no stop either
-public record Diagnosis(List<Stop> stops, List<String> gaps, List<String> refusing, List<String> losses) {
+public record Diagnosis(List<RootCause> stops, List<String> gaps, List<String> refusing, List<String> losses) {
     /// @param tooLong the age from which a waiting record counts as stopped
     public static Diagnosis of(Observation seen, Duration tooLong) {
         var unseen = seen.sources().entrySet().stream()
@@ -19,7 +19,7 @@ public record Diagnosis(List<Stop> stops, List<String> gaps, List<String> refusi
                 .map(source -> "Not known: the source %s. Another relay reads it.".formatted(source.getKey()))
                 .sorted();
         return new Diagnosis(
-                new Rules(seen, tooLong).stops(),
+                new DiagnosisRules(seen, tooLong).stops(),
                 Stream.concat(seen.gaps().stream(), unseen).toList(),
                 seen.processes().values().stream()
                         .flatMap(health -> health.refusing().stream())
@@ -40,21 +40,21 @@ public record Diagnosis(List<Stop> stops, List<String> gaps, List<String> refusi
     }
 
     /// The stops between a placed order and the start of its saga.
-    public List<Stop> beforeSaga() {
+    public List<RootCause> beforeSaga() {
         return on(way(Topology.ORDERS, Topology.SAGAS));
     }
 
     /// The stops on the way of a saga's command to a service, and of the answer.
-    public List<Stop> ofStep(String service) {
+    public List<RootCause> ofStep(String service) {
         return on(way(Topology.SAGAS, service).or(way(service, Topology.SAGAS)));
     }
 
-    private List<Stop> on(Predicate<Stop> way) {
+    private List<RootCause> on(Predicate<RootCause> way) {
         return stops.stream().filter(way).toList();
     }
 
     /// The sender is not on the way: its message is in its outbox.
-    private static Predicate<Stop> way(String sender, String receiver) {
+    private static Predicate<RootCause> way(String sender, String receiver) {
         var outbox = Topology.outboxOf(sender);
         return stop -> switch (stop.link()) {
             case RELAY, BROKERS -> true;
@@ -68,7 +68,7 @@ public record Diagnosis(List<Stop> stops, List<String> gaps, List<String> refusi
         };
     }
 
-    private static boolean namesDatabaseOf(String service, Stop stop) {
+    private static boolean namesDatabaseOf(String service, RootCause stop) {
         return Topology.outboxOf(service)
                 .filter(outbox -> stop.names().contains(outbox.name()))
                 .isPresent();

@@ -1,7 +1,7 @@
 package io.highwater.console.flow;
 
 import io.highwater.console.shop.Health;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param gaps      why something is not known
 public record Observation(
         Map<String, Health> processes,
-        Map<String, Relay.Source> sources,
+        Map<String, RelayClient.Source> sources,
         Optional<Quorum> brokers,
         Map<String, Log> topics,
         Map<Topology.Subscription, Backlog> backlogs,

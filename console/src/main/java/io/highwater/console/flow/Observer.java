@@ -13,7 +13,7 @@ import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
 import io.highwater.console.shop.Health;
 import io.highwater.console.shop.HealthChecks;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Observer {
     private final HealthChecks checks;
-    private final Relay relay;
+    private final RelayClient relay;
     private final Brokers brokers;
     private final Topics topics;
     private final Groups groups;
@@ -40,7 +40,7 @@ public final class Observer {
 
     Observer(
             HealthChecks checks,
-            Relay relay,
+            RelayClient relay,
             Brokers brokers,
             Topics topics,
             Groups groups,
@@ -91,7 +91,7 @@ public final class Observer {
     }
 
     /// Of the relay, by name.
-    public Reading<Map<String, Relay.Source>> sources(Operator operator) {
+    public Reading<Map<String, RelayClient.Source>> sources(Operator operator) {
         return readings.latest(() -> counted(relay.sources(operator).sources()), "sources");
     }
 
@@ -99,9 +99,9 @@ public final class Observer {
         return rates;
     }
 
-    private Map<String, Relay.Source> counted(Map<String, Relay.Source> sources) {
+    private Map<String, RelayClient.Source> counted(Map<String, RelayClient.Source> sources) {
         for (var outbox : Topology.OUTBOXES) {
-            Relay.Source source = sources.get(outbox.name());
+            RelayClient.Source source = sources.get(outbox.name());
             if (source != null) {
                 rates.note(outbox, source.sent(), Instant.now());
             }

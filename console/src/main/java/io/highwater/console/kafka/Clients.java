@@ -34,15 +34,15 @@ import org.springframework.util.StringUtils;
 /// The console's three Kafka clients. They exist only while pages are open. Every failure is a [ProblemException].
 @Component
 public final class Clients {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int REQUEST_TIMEOUT_MS = 5_000;
     private static final int MAX_REQUEST_BYTES = 32 << 20;
 
     private final String servers;
     private final Map<String, String> access;
-    private final OnDemand<Admin> admin = new OnDemand<>(this::openAdmin, Clients::closeAdmin);
-    private final OnDemand<Consumer<byte[], byte[]>> consumer = new OnDemand<>(this::openConsumer, Consumer::close);
-    private final OnDemand<Producer<byte[], byte[]>> producer = new OnDemand<>(this::openProducer, Producer::close);
+    private final LazyClient<Admin> admin = new LazyClient<>(this::openAdmin, Clients::closeAdmin);
+    private final LazyClient<Consumer<byte[], byte[]>> consumer = new LazyClient<>(this::openConsumer, Consumer::close);
+    private final LazyClient<Producer<byte[], byte[]>> producer = new LazyClient<>(this::openProducer, Producer::close);
 
     /// One scan at a time also bounds the memory that large records take.
     private final ReentrantLock scanning = new ReentrantLock(true);
@@ -95,7 +95,7 @@ public final class Clients {
 
     private void awaitTurn() {
         try {
-            if (!scanning.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!scanning.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw ProblemException.unavailable("The console is busy reading other records.");
             }
         } catch (InterruptedException _) {
@@ -103,7 +103,7 @@ public final class Clients {
         }
     }
 
-    private <C, R> R use(OnDemand<C> holder, Call<C, R> call) {
+    private <C, R> R use(LazyClient<C> holder, Call<C, R> call) {
         try {
             C client = holder.acquire();
             try {
@@ -144,7 +144,7 @@ public final class Clients {
 
     /// No page uses the cluster any more. Only a full collection gives back what large topics and records took.
     private static void closeAdmin(Admin idle) {
-        idle.close(PATIENCE);
+        idle.close(TIMEOUT);
         System.gc();
     }
 
@@ -160,7 +160,7 @@ public final class Clients {
         var settings = settings();
         settings.putAll(Map.of(
                 "max.block.ms",
-                PATIENCE.toMillis(),
+                TIMEOUT.toMillis(),
                 "delivery.timeout.ms",
                 4 * REQUEST_TIMEOUT_MS,
                 "linger.ms",
@@ -175,7 +175,7 @@ public final class Clients {
         settings.put("bootstrap.servers", servers);
         settings.put("client.id", "console");
         settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
-        settings.put("default.api.timeout.ms", (int) PATIENCE.toMillis());
+        settings.put("default.api.timeout.ms", (int) TIMEOUT.toMillis());
         settings.put("metric.reporters", "");
         settings.put("enable.metrics.push", false);
         ConnectTimeouts.addDefaults(settings);

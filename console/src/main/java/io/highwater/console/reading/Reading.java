@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The content of one section of a page, or the reason why there is none. Every method waits until that is decided.
 public final class Reading<T> {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final CompletableFuture<T> answer;
 
     Reading(CompletableFuture<T> shared) {
-        answer = shared.copy().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        answer = shared.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Null when there is a [#problem], which is how templates test for it.

@@ -18,14 +18,14 @@ import tools.jackson.databind.JsonNode;
 @Component
 public final class HealthChecks {
     /// A service waits three seconds for its database before it says that it is down.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ServiceAddresses addresses;
     private final Instances instances;
-    private final RestClient patient = client(PATIENCE);
-    private final RestClient impatient = client(SHORT_PATIENCE);
+    private final RestClient patient = client(TIMEOUT);
+    private final RestClient impatient = client(SHORT_TIMEOUT);
 
     HealthChecks(ServiceAddresses addresses, Instances instances) {
         this.instances = instances;
@@ -100,10 +100,10 @@ public final class HealthChecks {
         return report;
     }
 
-    private static RestClient client(Duration patience) {
+    private static RestClient client(Duration timeout) {
         var connections = new SimpleClientHttpRequestFactory();
-        connections.setConnectTimeout(SHORT_PATIENCE);
-        connections.setReadTimeout(patience);
+        connections.setConnectTimeout(SHORT_TIMEOUT);
+        connections.setReadTimeout(timeout);
         return RestClient.builder().requestFactory(connections).build();
     }
 }

@@ -46,33 +46,33 @@ class ServiceClients {
     }
 
     @Bean
-    Orders orderService() {
-        return client(Orders.class, "order-service");
+    OrderClient orderService() {
+        return client(OrderClient.class, "order-service");
     }
 
     @Bean
-    Sagas.Api sagaOrchestrator() {
-        return client(Sagas.Api.class, "saga-orchestrator");
+    SagaClient.Api sagaOrchestrator() {
+        return client(SagaClient.Api.class, "saga-orchestrator");
     }
 
     @Bean
-    Notifications.Api notificationService() {
-        return client(Notifications.Api.class, "notification-service");
+    NotificationClient.Api notificationService() {
+        return client(NotificationClient.Api.class, "notification-service");
     }
 
     @Bean
-    Relay outboxRelay() {
-        var byAddress = new ConcurrentLruCache<String, Relay>(
+    RelayClient outboxRelay() {
+        var byAddress = new ConcurrentLruCache<String, RelayClient>(
                 REMEMBERED_RELAYS,
-                address -> client(Relay.class, RELAY, RestClient.builder().baseUrl(address)));
-        return new Relays(
-                client(Relay.class, RELAY),
+                address -> client(RelayClient.class, RELAY, RestClient.builder().baseUrl(address)));
+        return new CompositeRelayClient(
+                client(RelayClient.class, RELAY),
                 () -> instances.of(RELAY).stream().map(byAddress::get).toList());
     }
 
     @Bean
-    Insights orderInsights() {
-        return client(Insights.class, "order-insights");
+    InsightsClient orderInsights() {
+        return client(InsightsClient.class, "order-insights");
     }
 
     private <T> T client(Class<T> api, String service) {

@@ -7,7 +7,7 @@ import io.highwater.console.flow.Observation.Log;
 import io.highwater.console.flow.Observation.Quorum;
 import io.highwater.console.flow.Topology.Subscription;
 import io.highwater.console.shop.Health;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ class DiagnosisTest {
     private static final List<String> NONE = List.of();
 
     private final Map<String, Health> processes = new HashMap<>();
-    private final Map<String, Relay.Source> sources = new HashMap<>();
+    private final Map<String, RelayClient.Source> sources = new HashMap<>();
     private final Map<String, Log> topics = new HashMap<>();
     private final Map<Subscription, Backlog> backlogs = new HashMap<>();
     private Optional<Quorum> brokers = Optional.of(new Quorum(3, List.of(), ""));
@@ -98,7 +98,7 @@ class DiagnosisTest {
 
         assertThat(blamed()).containsExactly("SOURCE [inventory]");
         assertThat(diagnosis().ofStep("inventory-service"))
-                .extracting(Stop::title)
+                .extracting(RootCause::title)
                 .containsExactly("The relay's source inventory is paused");
         assertThat(diagnosis().ofStep("payment-service")).isEmpty();
         assertThat(diagnosis().beforeSaga()).isEmpty();
@@ -109,7 +109,9 @@ class DiagnosisTest {
         sources.put("orders", waitsAt("OUTBOX", "the publication is missing"));
 
         assertThat(blamed()).containsExactly("SOURCE [orders]");
-        assertThat(diagnosis().beforeSaga()).extracting(Stop::cause).containsExactly("The publication is missing.");
+        assertThat(diagnosis().beforeSaga())
+                .extracting(RootCause::cause)
+                .containsExactly("The publication is missing.");
     }
 
     @Test
@@ -119,7 +121,7 @@ class DiagnosisTest {
 
         assertThat(blamed()).containsExactly("BROKERS []", "DATABASE [orders]");
         assertThat(diagnosis().stops())
-                .extracting(Stop::cause)
+                .extracting(RootCause::cause)
                 .containsExactly("Not authorized.", "orders: Transaction 7 is open.");
     }
 
@@ -144,7 +146,7 @@ class DiagnosisTest {
     void theMissingTopicOfAnotherApplicationIsNamedToo() {
         sources.put(
                 "loyalty",
-                new Relay.Source(
+                new RelayClient.Source(
                         "STREAMING", null, "any words", "TOPIC", null, null, 0L, 0, null, null, null, 0, 0, "points"));
 
         assertThat(blamed()).containsExactly("TOPIC [points]");
@@ -217,11 +219,11 @@ class DiagnosisTest {
         return new Health(Health.Answer.GIVEN, NONE, NONE, List.of("the broker at kafka:9092: timed out"), NONE);
     }
 
-    private static Relay.Source waitsAt(String link, String cause) {
-        return new Relay.Source("STREAMING", null, cause, link, null, null, 0L, 0, null, null, null, 0, 0, null);
+    private static RelayClient.Source waitsAt(String link, String cause) {
+        return new RelayClient.Source("STREAMING", null, cause, link, null, null, 0L, 0, null, null, null, 0, 0, null);
     }
 
-    private static Relay.Source source(String state) {
-        return new Relay.Source(state, null, null, null, null, null, 0L, 0, null, null, null, 0, 0, null);
+    private static RelayClient.Source source(String state) {
+        return new RelayClient.Source(state, null, null, null, null, null, 0L, 0, null, null, null, 0, 0, null);
     }
 }

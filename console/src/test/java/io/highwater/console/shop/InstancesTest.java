@@ -31,7 +31,7 @@ class InstancesTest {
     private final List<String> actions = new CopyOnWriteArrayList<>();
     private final HttpServer standby = start("standby", "\"state\": \"WAITING\", \"link\": \"STANDBY\"");
     private final HttpServer reader = start("reader", "\"state\": \"STREAMING\"");
-    private final Relay relay;
+    private final RelayClient relay;
     private final HealthChecks health;
 
     InstancesTest(@TempDir Path run) throws IOException {
@@ -52,7 +52,7 @@ class InstancesTest {
 
     @Test
     void theReaderSpeaksForASourceAndIsPausedLast() {
-        assertThat(relay.sources(OPERATOR).sources().values()).singleElement().matches(Relay.Source::isFlowing);
+        assertThat(relay.sources(OPERATOR).sources().values()).singleElement().matches(RelayClient.Source::isFlowing);
 
         relay.act(OPERATOR, "orders", Map.of("action", "pause"));
         assertThat(actions).containsExactly("standby /actuator/relay/orders", "reader /actuator/relay/orders");

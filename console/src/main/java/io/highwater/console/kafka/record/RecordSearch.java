@@ -41,13 +41,13 @@ public final class RecordSearch {
             ranges.replaceAll((id, all) ->
                     new Range(Math.max(all.start(), offsets.getOrDefault(id.partition(), all.end())), all.end()));
         }
-        var sieve = new Sieve(query);
-        records.scan(ranges, sieve::offer).forEach((id, rest) -> sieve.next.put(id.partition(), rest.start()));
-        sieve.hits.sort(Comparator.comparing(Message::at));
-        String next = sieve.next.entrySet().stream()
+        var filter = new Filter(query);
+        records.scan(ranges, filter::offer).forEach((id, rest) -> filter.next.put(id.partition(), rest.start()));
+        filter.hits.sort(Comparator.comparing(Message::at));
+        String next = filter.next.entrySet().stream()
                 .map(position -> position.getKey() + "-" + position.getValue())
                 .collect(Collectors.joining("."));
-        return new Step(sieve.hits, sieve.count, sieve.bytes, leftOut, next);
+        return new Step(filter.hits, filter.count, filter.bytes, leftOut, next);
     }
 
     private static Map<Integer, Long> offsets(String cursor) {
@@ -62,14 +62,14 @@ public final class RecordSearch {
         return offsets;
     }
 
-    private static final class Sieve {
+    private static final class Filter {
         final Query query;
         final List<Message> hits = new ArrayList<>();
         final Map<Integer, Long> next = new TreeMap<>();
         long count;
         long bytes;
 
-        Sieve(Query query) {
+        Filter(Query query) {
             this.query = query;
         }
 

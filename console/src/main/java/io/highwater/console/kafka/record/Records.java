@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 public final class Records {
     private static final int PAGE = 20;
     private static final int MAX_PARTITIONS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Clients clients;
     private final Topics topics;
@@ -91,14 +91,14 @@ public final class Records {
     /// As [Scan#read], for two seconds at most.
     public Map<TopicPartition, Range> scan(
             Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
-        return scan(ranges, PATIENCE, visitor);
+        return scan(ranges, TIMEOUT, visitor);
     }
 
     public Map<TopicPartition, Range> scan(
-            Map<TopicPartition, Range> ranges, Duration patience, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
+            Map<TopicPartition, Range> ranges, Duration timeout, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
         return ranges.values().stream().allMatch(Range::isEmpty)
                 ? Map.of()
-                : clients.consumer(consumer -> new Scan(consumer, patience).read(ranges, visitor));
+                : clients.consumer(consumer -> new Scan(consumer, timeout).read(ranges, visitor));
     }
 
     Map<TopicPartition, Range> ranges(List<Partition> partitions, Start start) {

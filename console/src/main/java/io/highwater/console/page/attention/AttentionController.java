@@ -1,7 +1,7 @@
 package io.highwater.console.page.attention;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
 import java.time.Duration;
@@ -17,13 +17,13 @@ final class AttentionController {
     /// However many pages are open, their counts cost one survey in this time.
     private static final Duration COUNT_LIFE = Duration.ofSeconds(8);
 
-    private final Survey survey;
-    private final Audit audit;
+    private final FindingsCollector collector;
+    private final AuditLog audit;
     private final Readings readings;
     private final Duration tooLong;
 
-    AttentionController(Survey survey, Audit audit, Readings readings, ConsoleSettings settings) {
-        this.survey = survey;
+    AttentionController(FindingsCollector collector, AuditLog audit, Readings readings, ConsoleSettings settings) {
+        this.collector = collector;
         this.audit = audit;
         this.readings = readings;
         this.tooLong = settings.attentionAfter();
@@ -36,7 +36,7 @@ final class AttentionController {
             @RequestParam(defaultValue = "0") int redriven,
             @RequestParam(defaultValue = "0") int discarded) {
         var actions = readings.latest(audit::latest, "audit");
-        Findings findings = survey.take(operator);
+        Findings findings = collector.take(operator);
         return new ModelAndView(
                 "attention/overview",
                 Map.of(
@@ -51,8 +51,9 @@ final class AttentionController {
     /// For the script of every page.
     @GetMapping("/attention/count")
     ModelAndView count(Operator operator) {
-        long count = survey.countWithin(COUNT_LIFE)
-                .orElseGet(() -> survey.take(operator).count());
+        long count = collector
+                .countWithin(COUNT_LIFE)
+                .orElseGet(() -> collector.take(operator).count());
         return new ModelAndView("shared/count", "attention", count);
     }
 }

@@ -9,14 +9,14 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 final class CountInNavigation {
     private static final Duration STILL_TRUE = Duration.ofSeconds(30);
 
-    private final Survey survey;
+    private final FindingsCollector collector;
 
-    CountInNavigation(Survey survey) {
-        this.survey = survey;
+    CountInNavigation(FindingsCollector collector) {
+        this.collector = collector;
     }
 
     @ModelAttribute("attention")
     long count() {
-        return survey.countWithin(STILL_TRUE).orElse(0L);
+        return collector.countWithin(STILL_TRUE).orElse(0L);
     }
 }

@@ -1,7 +1,7 @@
 package io.highwater.console.page.attention;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.kafka.Clients;
 import io.highwater.console.kafka.Topics;
@@ -26,40 +26,41 @@ final class DeadLetters {
 
     private final Clients clients;
     private final Topics topics;
-    private final Audit audit;
+    private final AuditLog audit;
 
     /// @param isIncomplete whether the time did not suffice to read all
-    record Waiting(List<Pile> piles, boolean isIncomplete) {
+    record Waiting(List<TopicDeadLetters> piles, boolean isIncomplete) {
         int total() {
-            return piles.stream().mapToInt(Pile::count).sum();
+            return piles.stream().mapToInt(TopicDeadLetters::count).sum();
         }
     }
 
-    DeadLetters(Clients clients, Topics topics, Audit audit) {
+    DeadLetters(Clients clients, Topics topics, AuditLog audit) {
         this.clients = clients;
         this.topics = topics;
         this.audit = audit;
     }
 
     Waiting all() {
-        return find(DeadLetterTopics.origins(topics.names()), "", Fate.REDRIVE, SHOWN_PER_TOPIC);
+        return find(DeadLetterTopics.origins(topics.names()), "", DeadLetterAction.REDRIVE, SHOWN_PER_TOPIC);
     }
 
     /// The dry run.
     ///
     /// @param text only letters with it in their type, id, key or cause
-    Waiting plan(String origin, String text, Fate fate) {
+    Waiting plan(String origin, String text, DeadLetterAction fate) {
         return find(existing(origin), text, fate, MAX_PER_REDRIVE);
     }
 
     /// Writes back or discards the letters of a dry run that still wait, and returns how many.
-    int settle(String origin, Set<String> places, Fate fate, Operator operator, Reason reason) {
+    int settle(String origin, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
         String action = "%s %s of the dead letters of %s".formatted(fate.label(), places.size(), origin);
         return audit.call(operator, action, reason, () -> settleAll(existing(origin), places, fate, operator, reason));
     }
 
     /// It has the consumer to itself, so a second operator sees its notes.
-    private int settleAll(List<String> origins, Set<String> places, Fate fate, Operator operator, Reason reason) {
+    private int settleAll(
+            List<String> origins, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
         clients.createAuditTopic(DeadLetterTopics.AUDIT);
         var done = new AtomicInteger();
         boolean isComplete = visit(origins, TO_ACT, letter -> {
@@ -80,7 +81,7 @@ final class DeadLetters {
         return done.get();
     }
 
-    private void settleOne(DeadLetter letter, Fate fate, Operator operator, Reason reason) {
+    private void settleOne(DeadLetter letter, DeadLetterAction fate, Operator operator, Reason reason) {
         try {
             clients.producer(producer -> {
                 switch (fate) {
@@ -100,11 +101,11 @@ final class DeadLetters {
                 List.of(topics.get(origin + DeadLetterTopics.SUFFIX).name()));
     }
 
-    private Waiting find(List<String> origins, String text, Fate fate, int shown) {
-        var piles = new TreeMap<String, Pile>();
+    private Waiting find(List<String> origins, String text, DeadLetterAction fate, int shown) {
+        var piles = new TreeMap<String, TopicDeadLetters>();
         boolean isComplete = visit(origins, TO_LOOK, letter -> {
             if (letter.mentions(text)) {
-                piles.computeIfAbsent(letter.origin(), origin -> new Pile(origin, fate, shown))
+                piles.computeIfAbsent(letter.origin(), origin -> new TopicDeadLetters(origin, fate, shown))
                         .add(letter);
             }
             return true;
@@ -112,7 +113,7 @@ final class DeadLetters {
         return new Waiting(List.copyOf(piles.values()), !isComplete);
     }
 
-    private boolean visit(List<String> origins, Duration patience, Predicate<DeadLetter> visitor) {
-        return clients.consumer(consumer -> new DeadLetterTopics(consumer, patience).visitWaiting(origins, visitor));
+    private boolean visit(List<String> origins, Duration timeout, Predicate<DeadLetter> visitor) {
+        return clients.consumer(consumer -> new DeadLetterTopics(consumer, timeout).visitWaiting(origins, visitor));
     }
 }

@@ -1,9 +1,9 @@
 package io.highwater.console.page.attention;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
-import io.highwater.console.shop.Notifications;
+import io.highwater.console.shop.NotificationClient;
 import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Controller;
@@ -19,10 +19,10 @@ import org.springframework.web.servlet.ModelAndView;
 @RequestMapping("/attention")
 final class RedriveController {
     private final DeadLetters letters;
-    private final Notifications notifications;
-    private final Audit audit;
+    private final NotificationClient notifications;
+    private final AuditLog audit;
 
-    RedriveController(DeadLetters letters, Notifications notifications, Audit audit) {
+    RedriveController(DeadLetters letters, NotificationClient notifications, AuditLog audit) {
         this.letters = letters;
         this.notifications = notifications;
         this.audit = audit;
@@ -32,7 +32,7 @@ final class RedriveController {
     ModelAndView tryLetters(
             @RequestParam String topic,
             @RequestParam(defaultValue = "") String text,
-            @RequestParam(defaultValue = "REDRIVE") Fate fate) {
+            @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate) {
         return new ModelAndView(
                 "attention/dead-letters",
                 Map.of("topic", topic, "text", text, "fate", fate, "plan", letters.plan(topic, text, fate)));
@@ -43,7 +43,7 @@ final class RedriveController {
             Operator operator,
             @RequestParam String topic,
             @RequestParam(defaultValue = "") Set<String> place,
-            @RequestParam(defaultValue = "REDRIVE") Fate fate,
+            @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate,
             @RequestParam String reason) {
         int count = letters.settle(topic, place, fate, operator, new Reason(reason));
         return "redirect:/attention?%s=%s".formatted(fate.isDiscard() ? "discarded" : "redriven", count);

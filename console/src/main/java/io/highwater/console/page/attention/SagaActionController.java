@@ -1,10 +1,10 @@
 package io.highwater.console.page.attention;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.shop.Saga;
-import io.highwater.console.shop.Sagas;
+import io.highwater.console.shop.SagaClient;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.stereotype.Controller;
@@ -19,10 +19,10 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 @RequestMapping("/attention/sagas/{id}")
 final class SagaActionController {
-    private final Sagas sagas;
-    private final Audit audit;
+    private final SagaClient sagas;
+    private final AuditLog audit;
 
-    SagaActionController(Sagas sagas, Audit audit) {
+    SagaActionController(SagaClient sagas, AuditLog audit) {
         this.sagas = sagas;
         this.audit = audit;
     }

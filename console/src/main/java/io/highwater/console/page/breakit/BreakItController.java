@@ -1,12 +1,12 @@
 package io.highwater.console.page.breakit;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.kafka.Brokers;
 import io.highwater.console.processes.Processes;
 import io.highwater.console.reading.Readings;
-import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.OrderClient;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,11 +26,11 @@ final class BreakItController {
 
     private final Processes processes;
     private final Brokers brokers;
-    private final Orders orders;
-    private final Audit audit;
+    private final OrderClient orders;
+    private final AuditLog audit;
     private final Readings readings;
 
-    BreakItController(Processes processes, Brokers brokers, Orders orders, Audit audit, Readings readings) {
+    BreakItController(Processes processes, Brokers brokers, OrderClient orders, AuditLog audit, Readings readings) {
         this.processes = processes;
         this.brokers = brokers;
         this.orders = orders;

@@ -1,6 +1,6 @@
 package io.highwater.console.page.insights;
 
-import io.highwater.console.shop.Insights;
+import io.highwater.console.shop.InsightsClient;
 import io.highwater.console.web.Axis;
 import io.highwater.console.web.Formats;
 import java.math.BigDecimal;
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// The insights, with the lengths of their bars in percent.
-record Charts(Insights.Overview overview, List<Series> series, List<Seller> sellers, List<Time> times) {
+record Charts(InsightsClient.Overview overview, List<Series> series, List<Seller> sellers, List<Time> times) {
     private static final int MINUTES = 60;
     /// Shown while there is nothing older, so that the first orders fill the chart.
     private static final int FEW_MINUTES = 16;
@@ -41,7 +41,7 @@ record Charts(Insights.Overview overview, List<Series> series, List<Seller> sell
     /// The sagas of one outcome.
     record Time(String outcome, long count, Duration median, Duration p99, String medianWidth, String p99Width) {}
 
-    static Charts of(Insights.Overview overview, Instant now) {
+    static Charts of(InsightsClient.Overview overview, Instant now) {
         var minutes = overview.minutes();
         return new Charts(
                 overview,
@@ -49,19 +49,20 @@ record Charts(Insights.Overview overview, List<Series> series, List<Seller> sell
                         series(
                                 "orders",
                                 "Orders a minute",
-                                perMinute(minutes, now, Insights.Minute::placed),
+                                perMinute(minutes, now, InsightsClient.Minute::placed),
                                 Long::toString),
                         series(
                                 "revenue",
                                 "Revenue a minute",
-                                perMinute(minutes, now, Insights.Minute::revenueCents),
+                                perMinute(minutes, now, InsightsClient.Minute::revenueCents),
                                 Charts::money)),
                 sellers(overview.bestSellers()),
                 times(overview.sagas()));
     }
 
     /// The oldest first. A minute of a clock that is ahead counts as the present one.
-    private static long[] perMinute(List<Insights.Minute> minutes, Instant now, ToLongFunction<Insights.Minute> value) {
+    private static long[] perMinute(
+            List<InsightsClient.Minute> minutes, Instant now, ToLongFunction<InsightsClient.Minute> value) {
         boolean isYoung =
                 minutes.stream().allMatch(minute -> minute.minute().until(now).toMinutes() < FEW_MINUTES);
         long[] values = new long[isYoung ? FEW_MINUTES : MINUTES];
@@ -87,17 +88,17 @@ record Charts(Insights.Overview overview, List<Series> series, List<Seller> sell
         return new Series(id, title, format.apply(LongStream.of(values).sum()), values.length, ticks, bars);
     }
 
-    private static List<Seller> sellers(List<Insights.Item> items) {
-        var axis =
-                Axis.upTo(items.stream().mapToLong(Insights.Item::pieces).max().orElse(0));
+    private static List<Seller> sellers(List<InsightsClient.Item> items) {
+        var axis = Axis.upTo(
+                items.stream().mapToLong(InsightsClient.Item::pieces).max().orElse(0));
         return items.stream()
                 .map(item -> new Seller(item.sku(), item.pieces(), axis.percent(item.pieces())))
                 .toList();
     }
 
-    private static List<Time> times(List<Insights.Outcome> outcomes) {
+    private static List<Time> times(List<InsightsClient.Outcome> outcomes) {
         var axis = Axis.upTo(
-                outcomes.stream().mapToLong(Insights.Outcome::p99Ms).max().orElse(0));
+                outcomes.stream().mapToLong(InsightsClient.Outcome::p99Ms).max().orElse(0));
         return outcomes.stream()
                 .map(outcome -> new Time(
                         outcome.outcome(),

@@ -2,7 +2,7 @@ package io.highwater.console.page.insights;
 
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.Readings;
-import io.highwater.console.shop.Insights;
+import io.highwater.console.shop.InsightsClient;
 import java.time.Instant;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -11,10 +11,10 @@ import org.springframework.web.servlet.ModelAndView;
 /// The charts.
 @Controller
 final class InsightsController {
-    private final Insights insights;
+    private final InsightsClient insights;
     private final Readings readings;
 
-    InsightsController(Insights insights, Readings readings) {
+    InsightsController(InsightsClient insights, Readings readings) {
         this.insights = insights;
         this.readings = readings;
     }

@@ -28,8 +28,8 @@ final class MapController {
     ModelAndView show(Operator operator) {
         Observation seen = observer.observe(operator);
         Diagnosis diagnosis = observer.diagnose(seen);
-        var stations = new Stations(seen, diagnosis, observer.rates(), Instant.now());
-        return new ModelAndView("map/map", Map.of("diagnosis", diagnosis, "drawing", Drawing.of(stations)));
+        var stations = new MapNodeFactory(seen, diagnosis, observer.rates(), Instant.now());
+        return new ModelAndView("map/map", Map.of("diagnosis", diagnosis, "drawing", MapLayout.of(stations)));
     }
 
     /// The diagnosis of the map, for programs.

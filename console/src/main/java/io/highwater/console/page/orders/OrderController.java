@@ -1,17 +1,17 @@
 package io.highwater.console.page.orders;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.flow.Observer;
-import io.highwater.console.flow.Stop;
+import io.highwater.console.flow.RootCause;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
-import io.highwater.console.shop.Notifications;
+import io.highwater.console.shop.NotificationClient;
 import io.highwater.console.shop.Order;
-import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.OrderClient;
 import io.highwater.console.shop.Saga;
-import io.highwater.console.shop.Sagas;
+import io.highwater.console.shop.SagaClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -37,22 +37,22 @@ final class OrderController {
     private static final Duration STANDSTILL = Duration.ofSeconds(3);
 
     private final Observer observer;
-    private final Orders orders;
-    private final Sagas sagas;
-    private final Notifications notifications;
+    private final OrderClient orders;
+    private final SagaClient sagas;
+    private final NotificationClient notifications;
     private final OrderEvents events;
     private final Readings readings;
-    private final Audit audit;
+    private final AuditLog audit;
     private final String traceUrl;
 
     OrderController(
             Observer observer,
-            Orders orders,
-            Sagas sagas,
-            Notifications notifications,
+            OrderClient orders,
+            SagaClient sagas,
+            NotificationClient notifications,
             OrderEvents events,
             Readings readings,
-            Audit audit,
+            AuditLog audit,
             ConsoleSettings settings) {
         this.observer = observer;
         this.orders = orders;
@@ -102,7 +102,7 @@ final class OrderController {
                 operator,
                 "Return order " + id,
                 new Reason(reason),
-                () -> orders.sendBack(operator, id, new Orders.Wish(reason)));
+                () -> orders.sendBack(operator, id, new OrderClient.ReasonRequest(reason)));
         return "redirect:/orders/" + id;
     }
 
@@ -112,12 +112,12 @@ final class OrderController {
                 operator,
                 "Cancel order " + id,
                 new Reason(reason),
-                () -> orders.cancel(operator, id, new Orders.Wish(reason)));
+                () -> orders.cancel(operator, id, new OrderClient.ReasonRequest(reason)));
         return "redirect:/orders/" + id;
     }
 
     /// What stops this order: only links on the way of the message that it waits for.
-    private List<Stop> stops(Operator operator, @Nullable Order order, List<Saga> itsSagas) {
+    private List<RootCause> stops(Operator operator, @Nullable Order order, List<Saga> itsSagas) {
         for (Saga saga : itsSagas) {
             if (saga.awaiting() != null) {
                 String service = saga.awaitedService();

@@ -1,11 +1,11 @@
 package io.highwater.console.page.orders;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.shop.Order;
-import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.OrderClient;
 import io.highwater.console.web.Choice;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +20,12 @@ import org.springframework.web.servlet.ModelAndView;
 final class OrdersController {
     private static final Reason BY_HAND = new Reason("Placed in the console");
 
-    private final Orders orders;
-    private final Audit audit;
+    private final OrderClient orders;
+    private final AuditLog audit;
     private final Search search;
     private final Readings readings;
 
-    OrdersController(Orders orders, Audit audit, Search search, Readings readings) {
+    OrdersController(OrderClient orders, AuditLog audit, Search search, Readings readings) {
         this.audit = audit;
         this.orders = orders;
         this.search = search;
@@ -63,7 +63,7 @@ final class OrdersController {
             @RequestParam String userId,
             @RequestParam String sku,
             @RequestParam(defaultValue = "1") int quantity) {
-        var order = new Orders.NewOrder(userId, List.of(new Order.Line(sku, quantity)));
+        var order = new OrderClient.NewOrder(userId, List.of(new Order.Line(sku, quantity)));
         String action = "Order %s × %s for %s".formatted(quantity, sku, userId);
         return "redirect:/orders/"
                 + audit.call(operator, action, BY_HAND, () -> orders.place(operator, order))

@@ -4,7 +4,7 @@ import io.highwater.console.access.Operator;
 import io.highwater.console.flow.Observer;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.shop.Saga;
-import io.highwater.console.shop.Sagas;
+import io.highwater.console.shop.SagaClient;
 import io.highwater.console.web.Choice;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,11 @@ import org.springframework.web.servlet.ModelAndView;
 /// The sagas of every type.
 @Controller
 final class SagasController {
-    private final Sagas sagas;
+    private final SagaClient sagas;
     private final Observer observer;
     private final Readings readings;
 
-    SagasController(Sagas sagas, Observer observer, Readings readings) {
+    SagasController(SagaClient sagas, Observer observer, Readings readings) {
         this.sagas = sagas;
         this.observer = observer;
         this.readings = readings;

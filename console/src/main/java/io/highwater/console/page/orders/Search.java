@@ -3,9 +3,9 @@ package io.highwater.console.page.orders;
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.shop.Order;
-import io.highwater.console.shop.Orders;
+import io.highwater.console.shop.OrderClient;
 import io.highwater.console.shop.Saga;
-import io.highwater.console.shop.Sagas;
+import io.highwater.console.shop.SagaClient;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,8 +26,8 @@ final class Search {
     private static final Pattern TRACE =
             Pattern.compile("(?:00-)?(\\p{XDigit}{32})(?:-\\p{XDigit}{16}-\\p{XDigit}{2})?");
 
-    private final Orders orders;
-    private final Sagas sagas;
+    private final OrderClient orders;
+    private final SagaClient sagas;
 
     /// @param otherSagas those that are not about an order
     /// @param isCut whether there are more orders, to which no cursor leads
@@ -43,7 +43,7 @@ final class Search {
         }
     }
 
-    Search(Orders orders, Sagas sagas) {
+    Search(OrderClient orders, SagaClient sagas) {
         this.orders = orders;
         this.sagas = sagas;
     }
@@ -55,7 +55,7 @@ final class Search {
             return ofUser;
         }
         if (SHORT_ID.matcher(text).matches()) {
-            Orders.Page page = orders.byShortId(operator, text, cursor, PAGE);
+            OrderClient.Page page = orders.byShortId(operator, text, cursor, PAGE);
             return new Result(page.orders(), page.nextCursor());
         }
         var trace = TRACE.matcher(text.toLowerCase(Locale.ROOT));
@@ -66,7 +66,7 @@ final class Search {
     }
 
     Result inStatus(Operator operator, String status, String cursor) {
-        Orders.Page page = orders.inStatus(operator, status, cursor, PAGE);
+        OrderClient.Page page = orders.inStatus(operator, status, cursor, PAGE);
         return new Result(page.orders(), page.nextCursor());
     }
 
@@ -77,7 +77,7 @@ final class Search {
                 .orElse(Result.NOTHING);
     }
 
-    private Result ofSagas(Operator operator, Sagas.Found found) {
+    private Result ofSagas(Operator operator, SagaClient.Found found) {
         return new Result(
                 found.items().stream()
                         .filter(Saga::isAboutOrder)
@@ -94,7 +94,7 @@ final class Search {
         return order(operator, id)
                 .map(order -> new Result(List.of(order), null))
                 .or(() -> unless(HttpStatus.NOT_FOUND, () -> sagas.get(operator, id))
-                        .map(saga -> ofSagas(operator, new Sagas.Found(List.of(saga), false))))
+                        .map(saga -> ofSagas(operator, new SagaClient.Found(List.of(saga), false))))
                 .orElse(Result.NOTHING);
     }
 

@@ -1,11 +1,11 @@
 package io.highwater.console.page.relay;
 
 import io.highwater.console.access.Operator;
-import io.highwater.console.audit.Audit;
+import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
 import io.highwater.console.flow.Observer;
 import io.highwater.console.reading.Readings;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import io.highwater.console.web.Formats;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
@@ -23,20 +23,20 @@ final class RelayController {
     private static final int SHOWN_ROWS = 50;
     private static final String BACK = "redirect:/relay";
 
-    private final Relay relay;
+    private final RelayClient relay;
     private final Observer observer;
-    private final Audit audit;
+    private final AuditLog audit;
     private final Readings readings;
 
     /// A source with its name.
-    record Named(String name, Relay.Source source) {
+    record Named(String name, RelayClient.Source source) {
         String lagInLog() {
             Long bytes = source.lagBytes();
             return bytes == null ? "not known" : Formats.size(bytes);
         }
     }
 
-    RelayController(Relay relay, Observer observer, Audit audit, Readings readings) {
+    RelayController(RelayClient relay, Observer observer, AuditLog audit, Readings readings) {
         this.relay = relay;
         this.observer = observer;
         this.audit = audit;

@@ -1,7 +1,7 @@
 package io.highwater.console.flow;
 
 import io.highwater.console.shop.Health;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.springframework.util.StringUtils;
 
 /// The rules of a [Diagnosis], from the links that depend on nothing to those that depend on all others. A link is
 /// blamed for standing still only when all that it needs is known to work.
-final class Rules {
+final class DiagnosisRules {
 
     /// Components of a health report that have a rule of their own.
     private static final Set<String> OTHER_LINKS = Set.of("db", "listeners", "providers");
@@ -23,12 +23,12 @@ final class Rules {
     private final Observation seen;
     private final Duration tooLong;
 
-    Rules(Observation seen, Duration tooLong) {
+    DiagnosisRules(Observation seen, Duration tooLong) {
         this.seen = seen;
         this.tooLong = tooLong;
     }
 
-    List<Stop> stops() {
+    List<RootCause> stops() {
         return Stream.of(
                         brokers().or(this::brokersOfRelay).stream(),
                         databases().or(this::databasesOfRelay).stream(),
@@ -41,13 +41,13 @@ final class Rules {
                 .toList();
     }
 
-    private Optional<Stop> brokers() {
+    private Optional<RootCause> brokers() {
         return seen.brokers().filter(_ -> !clusterWorks()).map(brokers -> {
             var down = brokers.down().stream().map(String::valueOf).toList();
             if (!brokers.problem().isEmpty()) {
-                return new Stop(Link.BROKERS, down, "The brokers cannot be used", brokers.problem());
+                return new RootCause(Link.BROKERS, down, "The brokers cannot be used", brokers.problem());
             }
-            return new Stop(
+            return new RootCause(
                     Link.BROKERS,
                     down,
                     brokers.hasMajority() ? "Partitions have lost their brokers" : "The brokers have no majority",
@@ -57,11 +57,11 @@ final class Rules {
     }
 
     /// The cluster answers the console, but not the relay.
-    private Optional<Stop> brokersOfRelay() {
+    private Optional<RootCause> brokersOfRelay() {
         return each(
                         seen.sources(),
                         (name, source) -> source.waitsForBroker() && hasAllItNeeds(name, source)
-                                ? Optional.of(new Stop(
+                                ? Optional.of(new RootCause(
                                         Link.BROKERS,
                                         List.of(),
                                         "The brokers hold up the relay",
@@ -78,7 +78,7 @@ final class Rules {
                 .isPresent();
     }
 
-    private Optional<Stop> databases() {
+    private Optional<RootCause> databases() {
         List<String> down = downDatabases();
         if (down.isEmpty()) {
             return Optional.empty();
@@ -86,12 +86,12 @@ final class Rules {
         String names = String.join(", ", down);
         return Optional.of(
                 down.size() == 1
-                        ? new Stop(
+                        ? new RootCause(
                                 Link.DATABASE,
                                 down,
                                 "The database %s is down".formatted(names),
                                 "Its service runs, and gets no answer from it.")
-                        : new Stop(
+                        : new RootCause(
                                 Link.DATABASE,
                                 down,
                                 "PostgreSQL is down",
@@ -99,11 +99,11 @@ final class Rules {
     }
 
     /// No service misses them, but they refuse the relay or make it wait.
-    private Optional<Stop> databasesOfRelay() {
+    private Optional<RootCause> databasesOfRelay() {
         var waiting = new TreeMap<>(seen.sources());
         waiting.values().removeIf(source -> !source.waitsForDatabase());
         return Optional.ofNullable(waiting.firstEntry())
-                .map(first -> new Stop(
+                .map(first -> new RootCause(
                         Link.DATABASE,
                         List.copyOf(waiting.keySet()),
                         "PostgreSQL holds up the relay",
@@ -123,9 +123,9 @@ final class Rules {
                 .toList();
     }
 
-    private Optional<Stop> process(String name, Health health) {
+    private Optional<RootCause> process(String name, Health health) {
         if (name.equals(Topology.RELAY)) {
-            return Optional.of(new Stop(
+            return Optional.of(new RootCause(
                             Link.RELAY,
                             name,
                             "The relay is down",
@@ -133,7 +133,7 @@ final class Rules {
                     .filter(_ -> health.isDown());
         }
         if (health.isDown()) {
-            return Optional.of(new Stop(
+            return Optional.of(new RootCause(
                     Link.SERVICE, name, name + " is down", "It does not answer. Its messages wait in their topics."));
         }
         var failing = health.failing().stream()
@@ -141,7 +141,7 @@ final class Rules {
                 .toList();
         return failing.isEmpty() || health.missesDatabase()
                 ? Optional.empty()
-                : Optional.of(new Stop(
+                : Optional.of(new RootCause(
                         Link.SERVICE,
                         name,
                         name + " is not healthy",
@@ -157,22 +157,22 @@ final class Rules {
         return topics;
     }
 
-    private static Optional<String> missedBy(Relay.Source source) {
+    private static Optional<String> missedBy(RelayClient.Source source) {
         return Optional.ofNullable(source.missingTopic());
     }
 
-    private Optional<Stop> topic(String name, Observation.Log log) {
+    private Optional<RootCause> topic(String name, Observation.Log log) {
         if (!clusterWorks() || works(log)) {
             return Optional.empty();
         }
         return Optional.of(
                 log.partitions() == 0
-                        ? new Stop(
+                        ? new RootCause(
                                 Link.TOPIC,
                                 name,
                                 "The topic %s does not exist".formatted(name),
                                 "The service that owns a topic creates it. Until then its messages wait in the outbox.")
-                        : new Stop(
+                        : new RootCause(
                                 Link.TOPIC,
                                 name,
                                 "The topic %s has no leader".formatted(name),
@@ -188,10 +188,10 @@ final class Rules {
         return clusterWorks() && names.stream().map(topics::get).allMatch(log -> log != null && works(log));
     }
 
-    private Optional<Stop> source(String name, Relay.Source source) {
+    private Optional<RootCause> source(String name, RelayClient.Source source) {
         String title = "The relay's source " + name;
         if (source.isPaused()) {
-            return Optional.of(new Stop(
+            return Optional.of(new RootCause(
                     Link.SOURCE, name, title + " is paused", "Messages wait in its outbox until it is resumed."));
         }
         boolean keepsUp = source.isFlowing() && source.lag().compareTo(tooLong) < 0;
@@ -202,10 +202,10 @@ final class Rules {
         String cause = source.isFlowing()
                 ? "a row has waited for %s s".formatted(source.lagSeconds())
                 : source.cause().isEmpty() ? "it is " + source.state() : source.cause();
-        return Optional.of(new Stop(Link.SOURCE, name, title + " does not send", sentence(cause)));
+        return Optional.of(new RootCause(Link.SOURCE, name, title + " does not send", sentence(cause)));
     }
 
-    private boolean hasAllItNeeds(String name, Relay.Source source) {
+    private boolean hasAllItNeeds(String name, RelayClient.Source source) {
         var outbox = Topology.OUTBOXES.stream()
                 .filter(known -> known.name().equals(name))
                 .toList();
@@ -216,7 +216,7 @@ final class Rules {
                 && outbox.stream().allMatch(known -> seen.processes().containsKey(known.service()));
     }
 
-    private Optional<Stop> consumer(String process, Health health) {
+    private Optional<RootCause> consumer(String process, Health health) {
         var subscriptions = Topology.SUBSCRIPTIONS.stream()
                 .filter(subscription -> subscription.process().equals(process))
                 .toList();
@@ -232,7 +232,7 @@ final class Rules {
                         subscriptions.stream().flatMap(subscription -> lag(subscription).stream()))
                 .flatMap(causes -> causes)
                 .findFirst()
-                .map(cause -> new Stop(
+                .map(cause -> new RootCause(
                         Link.CONSUMER, process, "The consumer of %s stands still".formatted(process), sentence(cause)));
     }
 
@@ -248,19 +248,19 @@ final class Rules {
                                         : "Its group has no member"));
     }
 
-    private Stream<Stop> providers() {
+    private Stream<RootCause> providers() {
         return seen.processes().values().stream()
                 .flatMap(health -> health.openCircuits().stream())
                 .distinct()
                 .sorted()
-                .map(channel -> new Stop(
+                .map(channel -> new RootCause(
                         Link.PROVIDER,
                         channel,
                         "The provider of %s fails".formatted(channel),
                         "Its circuit has opened. Its notifications wait; orders and the other channels go on."));
     }
 
-    private static <T> Stream<Stop> each(Map<String, T> byName, BiFunction<String, T, Optional<Stop>> rule) {
+    private static <T> Stream<RootCause> each(Map<String, T> byName, BiFunction<String, T, Optional<RootCause>> rule) {
         return new TreeMap<>(byName)
                 .entrySet().stream().flatMap(named -> rule.apply(named.getKey(), named.getValue()).stream());
     }

@@ -5,9 +5,9 @@ import io.highwater.console.flow.Link;
 import io.highwater.console.flow.Observation;
 import io.highwater.console.flow.Rates;
 import io.highwater.console.flow.Topology;
-import io.highwater.console.page.map.Station.Inflow;
+import io.highwater.console.page.map.MapNode.Inflow;
 import io.highwater.console.shop.Health;
-import io.highwater.console.shop.Relay;
+import io.highwater.console.shop.RelayClient;
 import io.highwater.console.web.Formats;
 import java.time.Instant;
 import java.util.Comparator;
@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts what was observed into the words and tones of the map. Only what the diagnosis blames is red.
-record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now) {
+record MapNodeFactory(Observation seen, Diagnosis diagnosis, Rates rates, Instant now) {
     private static final String UNKNOWN = "not known";
 
-    Station service(String name) {
+    MapNode service(String name) {
         Health health = seen.processes().get(name);
         boolean isBlamed = diagnosis.blames(Link.SERVICE, name) || diagnosis.blames(Link.RELAY, name);
         boolean refuses = health != null && !health.refusing().isEmpty();
         String running = isBlamed ? "not healthy" : refuses ? "refusing" : "up";
         String state = health == null ? UNKNOWN : health.isDown() ? "down" : running;
         String page = name.equals(Topology.RELAY) ? "/relay" : "/break";
-        return new Station(
+        return new MapNode(
                 "service-" + name,
                 name,
                 state + instances(health),
@@ -35,28 +35,28 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
                 Inflow.NONE);
     }
 
-    Station outbox(Topology.Outbox outbox) {
+    MapNode outbox(Topology.Outbox outbox) {
         Health health = seen.processes().get(outbox.service());
-        Relay.Source source = seen.sources().get(outbox.name());
+        RelayClient.Source source = seen.sources().get(outbox.name());
         boolean isBlamed = diagnosis.blames(Link.DATABASE, outbox.name());
         boolean isSeen = (health != null && !health.isDown()) || (source != null && source.isFlowing());
         String state = isBlamed ? "down" : isSeen ? "up" : UNKNOWN;
-        return new Station(
+        return new MapNode(
                 "outbox-" + outbox.name(), outbox.name(), state, tone(state, isBlamed, false), "/relay", Inflow.NONE);
     }
 
-    Station source(Topology.Outbox outbox) {
+    MapNode source(Topology.Outbox outbox) {
         String id = "source-" + outbox.name();
-        Relay.Source source = seen.sources().get(outbox.name());
+        RelayClient.Source source = seen.sources().get(outbox.name());
         if (source == null) {
             boolean isDown = diagnosis.blames(Link.RELAY);
-            return new Station(
+            return new MapNode(
                     id, outbox.name(), isDown ? "down" : UNKNOWN, isDown ? "bad" : "", "/relay", Inflow.NONE);
         }
         String state = source.condition().replace('_', ' ').toLowerCase(Locale.ROOT);
         String tone = tone(state, diagnosis.blames(Link.SOURCE, outbox.name()), !source.isFlowing());
         Long lagBytes = source.lagBytes();
-        return new Station(
+        return new MapNode(
                 id,
                 outbox.name(),
                 state,
@@ -65,7 +65,7 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
                 inflow(outbox, lagBytes == null ? "" : "WAL " + Formats.size(lagBytes)));
     }
 
-    Station brokers() {
+    MapNode brokers() {
         String state = seen.brokers()
                 .map(brokers -> brokers.up() == 0
                         ? "down"
@@ -76,7 +76,7 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
                 .orElse(UNKNOWN);
         boolean lacksOne =
                 seen.brokers().filter(brokers -> !brokers.down().isEmpty()).isPresent();
-        return new Station(
+        return new MapNode(
                 "brokers",
                 "brokers",
                 state,
@@ -85,21 +85,21 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
                 Inflow.NONE);
     }
 
-    Station topic(String name) {
+    MapNode topic(String name) {
         Observation.Log log = seen.topics().get(name);
         String state = log == null ? UNKNOWN : describe(log);
         String lag = Topology.OUTBOXES.stream()
                 .filter(outbox -> outbox.topics().contains(name))
                 .flatMap(outbox -> Stream.ofNullable(seen.sources().get(outbox.name())))
-                .map(Relay.Source::lag)
+                .map(RelayClient.Source::lag)
                 .max(Comparator.naturalOrder())
                 .map(age -> "lag " + Formats.duration(age))
                 .orElse("");
         String tone = tone(state, diagnosis.blames(Link.TOPIC, name), diagnosis.blames(Link.BROKERS));
-        return new Station("topic-" + name, name, state, tone, "/cluster/topics/" + name, inflow(name, lag));
+        return new MapNode("topic-" + name, name, state, tone, "/cluster/topics/" + name, inflow(name, lag));
     }
 
-    Station consumer(Topology.Subscription subscription) {
+    MapNode consumer(Topology.Subscription subscription) {
         String process = subscription.process();
         Observation.Backlog backlog = seen.backlogs().get(subscription);
         Health health = seen.processes().get(process);
@@ -108,7 +108,7 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
         boolean waits = health != null
                 && (health.missesDatabase() || !health.waitingFor().isEmpty());
         String state = isDown ? "down" : isBehind ? "stands still" : waits ? "waiting" : describe(backlog);
-        return new Station(
+        return new MapNode(
                 "consumer-%s-%s".formatted(process, subscription.topic()),
                 process,
                 state + instances(health),
@@ -120,11 +120,11 @@ record Stations(Observation seen, Diagnosis diagnosis, Rates rates, Instant now)
                 inflow(subscription, backlog == null ? "" : lag(backlog)));
     }
 
-    Station providers() {
+    MapNode providers() {
         Health health = seen.processes().get(Topology.NOTIFICATIONS);
         boolean isBlamed = diagnosis.blames(Link.PROVIDER);
         String state = isBlamed ? "circuit open" : health == null || health.isDown() ? UNKNOWN : "in use";
-        return new Station(
+        return new MapNode(
                 "providers", "providers", state, tone(state, isBlamed, false), "/attention#parked", Inflow.NONE);
     }
 

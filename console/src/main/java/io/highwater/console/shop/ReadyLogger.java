@@ -12,14 +12,14 @@ import org.springframework.stereotype.Component;
 /// Logs a text as soon as every service has been healthy. `docker compose up` does not say when a start is over.
 @Component
 @ConditionalOnProperty("highwater.console.greeting")
-final class Greeting {
-    private static final Logger LOG = LoggerFactory.getLogger(Greeting.class);
+final class ReadyLogger {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadyLogger.class);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
     private final HealthChecks health;
     private final String text;
 
-    Greeting(HealthChecks health, @Value("${highwater.console.greeting}") String text) {
+    ReadyLogger(HealthChecks health, @Value("${highwater.console.greeting}") String text) {
         this.health = health;
         this.text = text;
     }

@@ -11,8 +11,8 @@ import java.util.Locale;
 /// @param names of the processes, databases, sources, topics, brokers or channels at fault
 /// @param title what is wrong, in a few words
 /// @param cause what was observed, in whole sentences
-public record Stop(Link link, List<String> names, String title, String cause) {
-    Stop(Link link, String name, String title, String cause) {
+public record RootCause(Link link, List<String> names, String title, String cause) {
+    RootCause(Link link, String name, String title, String cause) {
         this(link, List.of(name), title, cause);
     }
 

@@ -12,7 +12,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Gives controllers their [Operator]. `@AuthenticationPrincipal` would work only on a platform with tokens.
 @Component
-final class OperatorParameter implements HandlerMethodArgumentResolver, WebMvcConfigurer {
+final class OperatorArgumentResolver implements HandlerMethodArgumentResolver, WebMvcConfigurer {
     @Override
     public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
         resolvers.add(this);

@@ -22,14 +22,14 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /// It stands before Spring Security, which a platform without tokens leaves out.
 @Component
 @Order(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1)
-final class BrowserGuard extends OncePerRequestFilter {
+final class CrossSiteRequestFilter extends OncePerRequestFilter {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
             + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     private final BrowserRules rules;
 
     /// With tokens any name will do, because a foreign name does not get the cookie.
-    BrowserGuard(Optional<JwtDecoder> tokens, ConsoleSettings settings) {
+    CrossSiteRequestFilter(Optional<JwtDecoder> tokens, ConsoleSettings settings) {
         rules = new BrowserRules(tokens.isPresent() ? Set.of(BrowserRules.ANY) : settings.hosts(), Set.of());
     }
 

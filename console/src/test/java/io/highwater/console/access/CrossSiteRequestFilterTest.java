@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-class BrowserGuardTest {
-    private final BrowserGuard guard =
-            new BrowserGuard(Optional.empty(), new ConsoleSettings(Duration.ZERO, "", Set.of("shop.test"), ""));
+class CrossSiteRequestFilterTest {
+    private final CrossSiteRequestFilter guard = new CrossSiteRequestFilter(
+            Optional.empty(), new ConsoleSettings(Duration.ZERO, "", Set.of("shop.test"), ""));
 
     @ParameterizedTest
     @CsvSource(textBlock = """

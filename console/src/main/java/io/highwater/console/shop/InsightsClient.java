@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.web.service.annotation.GetExchange;
 
 /// The service order-insights.
-public interface Insights {
+public interface InsightsClient {
     /// @param minutes     those of the last hour in which something happened
     /// @param bestSellers of the last hour
     record Overview(

@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 ///
 /// @param any the first that answers
 /// @param instances never empty
-record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
+record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instances) implements RelayClient {
     /// Which instance speaks for a source: the greatest.
     private static final Comparator<Source> IN_CHARGE = Comparator.comparing(
                     (Source source) -> source.state().equals("STREAMING"))
             .thenComparing(source -> !source.isPaused())
             .thenComparing(source -> !source.isStandby());
 
-    private record Answer(Relay instance, Map<String, Source> sources) {}
+    private record Answer(RelayClient instance, Map<String, Source> sources) {}
 
     @Override
     public Sources sources(Operator operator) {
@@ -35,7 +35,7 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     /// The standbys are paused first, or one would take over. Only one instance takes a snapshot.
     @Override
     public void act(Operator operator, String source, Map<String, String> request) {
-        List<Relay> all = instances.get();
+        List<RelayClient> all = instances.get();
         boolean isSnapshot = "resnapshot".equals(request.get("action"));
         if (all.size() == 1 && !isSnapshot) {
             all.getFirst().act(operator, source, request);
@@ -71,10 +71,10 @@ record Relays(Relay any, Supplier<List<Relay>> instances) implements Relay {
     }
 
     /// @throws ProblemException if none answers
-    private static List<Answer> ask(List<Relay> all, Operator operator) {
+    private static List<Answer> ask(List<RelayClient> all, Operator operator) {
         var answers = new ArrayList<Answer>();
         var problems = new ArrayList<ProblemException>();
-        for (Relay instance : all) {
+        for (RelayClient instance : all) {
             try {
                 answers.add(new Answer(instance, instance.sources(operator).sources()));
             } catch (ProblemException e) {

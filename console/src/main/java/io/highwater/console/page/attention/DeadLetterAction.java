@@ -3,13 +3,13 @@ package io.highwater.console.page.attention;
 import io.highwater.kafka.redrive.DeadLetter;
 
 /// What an operator can decide about a dead letter.
-enum Fate {
+enum DeadLetterAction {
     REDRIVE("Redrive"),
     DISCARD("Discard");
 
     private final String label;
 
-    Fate(String label) {
+    DeadLetterAction(String label) {
         this.label = label;
     }
 

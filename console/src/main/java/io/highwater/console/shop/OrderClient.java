@@ -13,7 +13,7 @@ import org.springframework.web.service.annotation.PostExchange;
 
 /// The order service.
 @HttpExchange("/orders")
-public interface Orders {
+public interface OrderClient {
     /// Newest first.
     record Page(List<Order> orders, @Nullable String nextCursor) {}
 
@@ -21,7 +21,7 @@ public interface Orders {
     record NewOrder(String userId, List<Order.Line> lines) {}
 
     /// Why an order is cancelled or returned, in at most 500 characters.
-    record Wish(String reason) {}
+    record ReasonRequest(String reason) {}
 
     /// @param userId "" for all users
     /// @param cursor "" for the newest
@@ -49,8 +49,8 @@ public interface Orders {
     }
 
     @PostExchange("/{id}/cancel")
-    Order cancel(Operator operator, @PathVariable UUID id, @RequestBody Wish wish);
+    Order cancel(Operator operator, @PathVariable UUID id, @RequestBody ReasonRequest request);
 
     @PostExchange("/{id}/return")
-    Order sendBack(Operator operator, @PathVariable UUID id, @RequestBody Wish wish);
+    Order sendBack(Operator operator, @PathVariable UUID id, @RequestBody ReasonRequest request);
 }

@@ -15,7 +15,7 @@ import org.springframework.web.service.annotation.PostExchange;
 
 /// The notification service.
 @Component
-public final class Notifications {
+public final class NotificationClient {
     private final Api api;
 
     /// Newest first.
@@ -40,7 +40,7 @@ public final class Notifications {
         Redrive redrive(Operator operator, @RequestBody Map<String, ?> request);
     }
 
-    Notifications(Api api) {
+    NotificationClient(Api api) {
         this.api = api;
     }
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 /// The stations in five columns, and the edges between them, in the units of a picture that is 1200 wide.
 ///
 /// @param frames around the relay's sources and the brokers' topics
-record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int frameHeight) {
+record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int frameHeight) {
     private static final int TOP = 66;
     private static final int ROW = 56;
 
@@ -27,7 +27,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
     record Column(String heading, int x, List<Box> boxes) {}
 
     /// @param note tells it from a box of the same name, where no edge does
-    record Box(Station station, int x, int y, int width, String note) {
+    record Box(MapNode station, int x, int y, int width, String note) {
         /// The name, shortened to fit.
         String caption() {
             int letters = width / LETTER;
@@ -43,7 +43,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
     /// @param path in SVG's notation
     record Edge(String path, boolean isStopped, boolean isMoving) {}
 
-    static Drawing of(Stations stations) {
+    static MapLayout of(MapNodeFactory stations) {
         var services = new ArrayList<Box>();
         var outboxes = new ArrayList<Box>();
         var sources = new ArrayList<Box>();
@@ -76,7 +76,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
         var providers = new Box(stations.providers(), 1, TOP + lastRow, 160, "");
         edges.add(new Edge("M81 %sV%s".formatted(services.getLast().y + HEIGHT, providers.y), isRed(providers), false));
         services.add(providers);
-        return new Drawing(
+        return new MapLayout(
                 List.of(
                         column("Services", services),
                         column("Outboxes", outboxes),
@@ -99,7 +99,7 @@ record Drawing(List<Column> columns, List<Box> frames, List<Edge> edges, int fra
         return new Column(heading, boxes.iterator().next().x, List.copyOf(boxes));
     }
 
-    private static Box frame(Station station, Box first) {
+    private static Box frame(MapNode station, Box first) {
         return new Box(station, first.x - FRAME_MARGIN, 1, first.width + 2 * FRAME_MARGIN, "");
     }
 

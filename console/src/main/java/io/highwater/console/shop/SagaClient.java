@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The saga orchestrator.
 @Component
-public final class Sagas {
+public final class SagaClient {
     private static final int MOST = 10;
     private static final int PAGE = 20;
     private static final JsonMapper EXACT = JsonMapper.builder()
@@ -75,7 +75,7 @@ public final class Sagas {
 
     record Signal(String operator, String reason, String type, JsonNode message) {}
 
-    Sagas(Api api) {
+    SagaClient(Api api) {
         this.api = api;
     }
 

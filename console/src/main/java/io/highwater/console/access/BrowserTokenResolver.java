@@ -12,13 +12,13 @@ import org.springframework.web.util.WebUtils;
 
 /// Where a request has its token: in the form to sign in, then behind the id in a cookie.
 /// A gateway or a script sends the header.
-final class BrowserToken {
+final class BrowserTokenResolver {
     static final String COOKIE = "highwater_token";
     static final RequestMatcher SIGN_IN = PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-in");
 
     private static final BearerTokenResolver HEADER = new DefaultBearerTokenResolver();
 
-    private BrowserToken() {}
+    private BrowserTokenResolver() {}
 
     /// Null when there is none.
     static @Nullable String of(HttpServletRequest request, SignIns signIns) {

@@ -16,7 +16,7 @@ import org.springframework.web.service.annotation.PostExchange;
 
 /// The outbox relay.
 @HttpExchange(url = "/actuator", accept = "application/json")
-public interface Relay {
+public interface RelayClient {
     /// By name.
     record Sources(Map<String, Source> sources) {}
 

@@ -31,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Writes every action to the log and to the topic `console_audit`: once before it begins, and again with its outcome.
 @Component
-public final class Audit {
-    private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
+public final class AuditLog {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final String TOPIC = "console_audit";
     private static final int ATTEMPTS = 20;
 
@@ -63,7 +63,7 @@ public final class Audit {
         }
     }
 
-    Audit(Clients clients, Topics topics, Records records, Readings readings) {
+    AuditLog(Clients clients, Topics topics, Records records, Readings readings) {
         this.clients = clients;
         this.topics = topics;
         this.records = records;
@@ -102,7 +102,7 @@ public final class Audit {
     /// Newest first. After an outage the topic may have a record late, or twice.
     public List<Entry> latest() {
         return records.read(topics.partitionsOf(List.of(TOPIC)), Start.END).messages().stream()
-                .map(Audit::entry)
+                .map(AuditLog::entry)
                 .collect(Collectors.toMap(Entry::id, entry -> entry, (one, other) -> one.isOpen() ? other : one))
                 .values()
                 .stream()

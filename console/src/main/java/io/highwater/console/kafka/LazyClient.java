@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A client that is opened by its first use, and closed after a minute without one.
 ///
 /// Thread-safety: any thread may use it, several at a time if the client allows that.
-final class OnDemand<C> {
+final class LazyClient<C> {
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, Thread::startVirtualThread);
 
@@ -20,7 +20,7 @@ final class OnDemand<C> {
     private int users;
     private boolean wasUsed;
 
-    OnDemand(Supplier<C> open, Consumer<C> close) {
+    LazyClient(Supplier<C> open, Consumer<C> close) {
         this.open = open;
         this.close = close;
     }

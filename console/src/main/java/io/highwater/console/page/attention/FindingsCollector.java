@@ -6,11 +6,11 @@ import io.highwater.console.kafka.Brokers;
 import io.highwater.console.kafka.group.Groups;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
-import io.highwater.console.shop.Notifications;
+import io.highwater.console.shop.NotificationClient;
 import io.highwater.console.shop.Order;
-import io.highwater.console.shop.Orders;
-import io.highwater.console.shop.Relay;
-import io.highwater.console.shop.Sagas;
+import io.highwater.console.shop.OrderClient;
+import io.highwater.console.shop.RelayClient;
+import io.highwater.console.shop.SagaClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,15 +21,15 @@ import org.springframework.stereotype.Component;
 ///
 /// Thread-safety: any thread.
 @Component
-final class Survey {
+final class FindingsCollector {
     private static final int PENDING_ORDERS = 100;
     private static final int CHECKED_ORDERS = 10;
     private static final int QUARANTINED_ROWS = 3;
 
-    private final Orders orders;
-    private final Sagas sagas;
-    private final Relay relay;
-    private final Notifications notifications;
+    private final OrderClient orders;
+    private final SagaClient sagas;
+    private final RelayClient relay;
+    private final NotificationClient notifications;
     private final DeadLetters letters;
     private final Groups groups;
     private final Brokers brokers;
@@ -40,11 +40,11 @@ final class Survey {
 
     private record Tally(long count, Instant at) {}
 
-    Survey(
-            Orders orders,
-            Sagas sagas,
-            Relay relay,
-            Notifications notifications,
+    FindingsCollector(
+            OrderClient orders,
+            SagaClient sagas,
+            RelayClient relay,
+            NotificationClient notifications,
             DeadLetters letters,
             Groups groups,
             Brokers brokers,

@@ -8,16 +8,16 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /// The dead letters of one topic: all are counted, and the first that can have a fate are kept.
-final class Pile {
+final class TopicDeadLetters {
     private final String origin;
-    private final Fate fate;
+    private final DeadLetterAction fate;
     private final int most;
     private final NavigableSet<Message> first =
             new TreeSet<>(Comparator.comparingLong(Message::offset).thenComparingInt(Message::partition));
     private int count;
     private int staying;
 
-    Pile(String origin, Fate fate, int most) {
+    TopicDeadLetters(String origin, DeadLetterAction fate, int most) {
         this.fate = fate;
         this.origin = origin;
         this.most = most;
