@@ -1,4 +1,4 @@
-/// A lending library that was there before the outbox. Only `Loans` and the events know of Highwater.
+/// A lending library that was there before the outbox. Only `LoanService` and the events know of Highwater.
 @NullMarked
 package io.highwater.examples.library;
 

@@ -66,7 +66,7 @@ class LibraryIT {
     }
 
     @Test
-    void theEventOfAnAggregateIsPublishedWhenItIsSaved(EmbeddedBroker broker, @Autowired Books books) {
+    void theEventOfAnAggregateIsPublishedWhenItIsSaved(EmbeddedBroker broker, @Autowired BookRepository books) {
         http.delete().uri("/books/1/loans/bob").exchange().expectStatus().isOk();
         var book = books.existing(1);
         book.takeBack("bob");

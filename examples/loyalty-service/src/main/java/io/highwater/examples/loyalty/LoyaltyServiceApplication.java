@@ -15,6 +15,6 @@ public class LoyaltyServiceApplication {
 
     @Bean
     NewTopic loyaltyEvents(TopicSettings topics) {
-        return topics.topic(Points.TOPIC);
+        return topics.topic(PointsListener.TOPIC);
     }
 }

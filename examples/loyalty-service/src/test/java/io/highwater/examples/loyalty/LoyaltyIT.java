@@ -126,7 +126,7 @@ class LoyaltyIT {
                 "earliest");
         var found = new ArrayList<String>();
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of(Points.TOPIC));
+            consumer.subscribe(List.of(PointsListener.TOPIC));
             await().atMost(Duration.ofMinutes(5)).until(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(message -> {
                     if (message.key().equals(user)) {

@@ -10,11 +10,11 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// What was added: events that leave with their transactions, and a listener that handles one of them once.
 @RestController
-class Loans {
-    private final Books books;
+class LoanService {
+    private final BookRepository books;
     private final Outbox outbox;
 
-    Loans(Books books, Outbox outbox) {
+    LoanService(BookRepository books, Outbox outbox) {
         this.books = books;
         this.outbox = outbox;
     }

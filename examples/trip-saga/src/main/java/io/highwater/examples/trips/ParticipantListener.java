@@ -25,13 +25,13 @@ import org.springframework.stereotype.Component;
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "partners", topics = COMMANDS)
-class Partners {
+class ParticipantListener {
     private static final long CREDIT_CENTS = 500_000;
 
     private final SagaSteps steps;
     private final JdbcClient jdbc;
 
-    Partners(SagaSteps steps, JdbcClient jdbc) {
+    ParticipantListener(SagaSteps steps, JdbcClient jdbc) {
         this.steps = steps;
         this.jdbc = jdbc;
     }

@@ -19,11 +19,11 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// The agency's desk: takes a trip and its approval, and tells how it stands.
 @RestController
-class Trips {
+class TripController {
     private final Sagas sagas;
     private final JdbcClient jdbc;
 
-    Trips(Sagas sagas, JdbcClient jdbc) {
+    TripController(Sagas sagas, JdbcClient jdbc) {
         this.sagas = sagas;
         this.jdbc = jdbc;
     }

@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// What the application did before: REST with lazy loading, and plain text through its own Kafka template and listener.
 @RestController
-class Desk {
-    private final Books books;
+class LibraryController {
+    private final BookRepository books;
     private final KafkaTemplate<String, String> kafka;
     private volatile String notice = "";
 
-    Desk(Books books, KafkaTemplate<String, String> kafka) {
+    LibraryController(BookRepository books, KafkaTemplate<String, String> kafka) {
         this.books = books;
         this.kafka = kafka;
     }

@@ -5,7 +5,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
 /// All books.
-interface Books extends JpaRepository<Book, Long> {
+interface BookRepository extends JpaRepository<Book, Long> {
     default Book existing(long id) {
         return findById(id).orElseThrow(NoSuchBookException::new);
     }

@@ -12,13 +12,13 @@ import org.springframework.stereotype.Component;
 /// Counts points for what customers buy. The listener's transaction has both the change and the event that tells of it.
 @Component
 @KafkaListener(groupId = "loyalty-service", topics = Topics.ORDERS_EVENTS)
-class Points {
+class PointsListener {
     static final String TOPIC = "loyalty_events";
 
     private final JdbcClient jdbc;
     private final Outbox outbox;
 
-    Points(JdbcClient jdbc, Outbox outbox) {
+    PointsListener(JdbcClient jdbc, Outbox outbox) {
         this.jdbc = jdbc;
         this.outbox = outbox;
     }
