@@ -133,7 +133,7 @@
     <errorprone.unchecked.tests><!--
       -->boot/ComposeConnectionIT|boot/ServiceConnectionIT|cleanup/OffsetMapTest|command/CopyIT|<!--
       -->compatibility/Command|compatibility/KillIT|compatibility/ZeroCopyIT|consume/BatchesIT|<!--
-      -->consume/RetainingErrorHandlerTest|controller/PartitionChangeOracleTest|coordinator/LogReplayTest|<!--
+      -->consume/RetainingErrorHandlerTest|partition/PartitionChangeOracleTest|coordinator/LogReplayTest|<!--
       -->engine/SimulatedWorld|failover/FailOverIT|failover/RollingUpgrade|faults/RealProcesses|fcm/FcmProviderIT|<!--
       -->group/GroupAdminTest|housekeeping/OutboxDaysIT|interchange/ClusterContent|interchange/WrittenByApacheKafka|<!--
       -->log/CompactionSimulationTest|log/KafkaToolsIT|log/LogCrashSimulationTest|matrix/Recording|<!--

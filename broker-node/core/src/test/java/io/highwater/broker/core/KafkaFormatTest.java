@@ -3,11 +3,11 @@ package io.highwater.broker.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerSettings;
-import io.highwater.broker.core.controller.InternalTopics;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.group.GroupEffect;
 import io.highwater.broker.core.group.GroupRecord;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server;
 
-import io.highwater.broker.core.controller.Readiness;
+import io.highwater.broker.core.controller.cluster.BrokerReadiness;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.server.api.Dispatcher;
@@ -287,7 +287,7 @@ public final class Broker implements AutoCloseable {
         // Stalls do not count: an object store that is down stalls all nodes at once, and they still serve.
         Supplier<Optional<String>> readiness = () -> quorum.problem()
                 .or(() -> config.isBroker()
-                        ? Readiness.problem(node.metadata().image(), config.get(Settings.NODE_ID))
+                        ? BrokerReadiness.problem(node.metadata().image(), config.get(Settings.NODE_ID))
                         : Optional.empty());
         var address = new InetSocketAddress(config.get(Settings.HTTP_HOST), port);
         try {

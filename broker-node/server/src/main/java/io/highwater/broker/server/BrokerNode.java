@@ -1,8 +1,8 @@
 package io.highwater.broker.server;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.Uuid;

@@ -3,9 +3,9 @@ package io.highwater.broker.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.log.AppendOrigin;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.LogState;

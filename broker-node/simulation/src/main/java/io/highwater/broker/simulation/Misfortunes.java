@@ -1,6 +1,6 @@
 package io.highwater.broker.simulation;
 
-import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.server.runtime.coordinator.LogReplay;
 import io.highwater.broker.simulation.SimulatedNode.End;
 import io.highwater.broker.simulation.Simulation.Danger;

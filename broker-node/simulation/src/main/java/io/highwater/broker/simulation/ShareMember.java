@@ -1,6 +1,6 @@
 package io.highwater.broker.simulation;
 
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.core.share.Acknowledgement;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;

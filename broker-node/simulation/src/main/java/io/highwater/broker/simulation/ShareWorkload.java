@@ -1,6 +1,6 @@
 package io.highwater.broker.simulation;
 
-import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;

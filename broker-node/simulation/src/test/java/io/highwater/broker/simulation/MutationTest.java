@@ -54,7 +54,7 @@ class MutationTest {
                         10),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
-                        CORE + "controller/ImageFold.java",
+                        CORE + "controller/image/MetadataDelta.java",
                         "nextProducerId = block.nextProducerId();",
                         "{}",
                         4),
@@ -72,7 +72,7 @@ class MutationTest {
                         4),
                 new Mutation(
                         "KIP-320: another leader in the same epoch",
-                        CORE + "controller/PartitionImage.java",
+                        CORE + "controller/image/PartitionImage.java",
                         "sameLeader ? leaderEpoch : leaderEpoch + 1,",
                         "leaderEpoch,",
                         4),
@@ -244,7 +244,7 @@ class MutationTest {
                         102),
                 new Mutation(
                         "KIP-966: the last leader is elected, whatever it has lost",
-                        CORE + "controller/Leaderships.java",
+                        CORE + "controller/partition/ReplicationControlManager.java",
                         "logs.best(image, topic.id(), partition)",
                         """
                         partition.lastKnownElr().forEach(last -> change.bestLog(last, true));
@@ -253,7 +253,7 @@ class MutationTest {
                         141),
                 new Mutation(
                         "the election does not wait for all logs",
-                        CORE + "controller/PartitionChange.java",
+                        CORE + "controller/partition/PartitionChange.java",
                         "areAllLogsKnown = isBestOfAll;",
                         "areAllLogsKnown = true;",
                         141));

@@ -1,5 +1,26 @@
 package io.highwater.broker.core.controller;
 
+import io.highwater.broker.core.controller.cluster.BrokerHeartbeatManager;
+import io.highwater.broker.core.controller.cluster.ClusterControlManager;
+import io.highwater.broker.core.controller.cluster.FeatureControlManager;
+import io.highwater.broker.core.controller.config.ConfigurationControlManager;
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.config.ElectionConfig;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.partition.ElectionWait;
+import io.highwater.broker.core.controller.partition.IsrControlManager;
+import io.highwater.broker.core.controller.partition.LeaderElections;
+import io.highwater.broker.core.controller.partition.LeaderRebalanceSchedule;
+import io.highwater.broker.core.controller.partition.PartitionReassignments;
+import io.highwater.broker.core.controller.partition.ReplicationControlManager;
+import io.highwater.broker.core.controller.quota.ClientQuotaControlManager;
+import io.highwater.broker.core.controller.result.ControllerResult;
+import io.highwater.broker.core.controller.topic.ControllerMutationQuota;
+import io.highwater.broker.core.controller.topic.TopicControlManager;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.AllocateProducerIdsRequest;
@@ -64,18 +85,18 @@ public final class Controller {
     /// Most leaderships that go back to preferred replicas at a time.
     private static final int MAX_BALANCED = 1_000;
 
-    private final TopicDecisions topics;
+    private final TopicControlManager topics;
     private final LeaderElections elections;
-    private final Reassignments reassignments;
-    private final AlterPartitionDecisions inSync;
-    private final FeatureDecisions features = new FeatureDecisions();
+    private final PartitionReassignments reassignments;
+    private final IsrControlManager inSync;
+    private final FeatureControlManager features = new FeatureControlManager();
 
-    private final BrokerDecisions brokers;
-    private final Sessions sessions;
+    private final ClusterControlManager brokers;
+    private final BrokerHeartbeatManager sessions;
     private final Map<String, String> nodeConfig;
-    private final Leaderships leaderships;
+    private final ReplicationControlManager replicationControl;
     private final List<MetadataRecord> firstUsers;
-    private final BalanceSchedule balance;
+    private final LeaderRebalanceSchedule balance;
 
     /// For a cluster that begins without users.
     public Controller(ControllerSettings settings, RandomGenerator random) {
@@ -86,15 +107,15 @@ public final class Controller {
     /// @param random     source of topic ids and of the choice of brokers
     public Controller(ControllerSettings settings, List<MetadataRecord> firstUsers, RandomGenerator random) {
         this.firstUsers = List.copyOf(firstUsers);
-        this.topics = new TopicDecisions(settings, random);
+        this.topics = new TopicControlManager(settings, random);
         this.nodeConfig = settings.staticBrokerConfig();
-        this.leaderships = new Leaderships(settings.staticBrokerConfig());
-        this.elections = new LeaderElections(leaderships);
-        this.reassignments = new Reassignments(leaderships);
-        this.inSync = new AlterPartitionDecisions(leaderships);
-        this.sessions = new Sessions(settings.sessionTimeoutMs(), settings.disconnectGraceMs());
-        this.brokers = new BrokerDecisions(sessions, leaderships);
-        this.balance = new BalanceSchedule(settings.balanceIntervalMs(), settings.balancesPromptly());
+        this.replicationControl = new ReplicationControlManager(settings.staticBrokerConfig());
+        this.elections = new LeaderElections(replicationControl);
+        this.reassignments = new PartitionReassignments(replicationControl);
+        this.inSync = new IsrControlManager(replicationControl);
+        this.sessions = new BrokerHeartbeatManager(settings.sessionTimeoutMs(), settings.disconnectGraceMs());
+        this.brokers = new ClusterControlManager(sessions, replicationControl);
+        this.balance = new LeaderRebalanceSchedule(settings.balanceIntervalMs(), settings.balancesPromptly());
     }
 
     /// The first records of a new cluster.
@@ -109,14 +130,14 @@ public final class Controller {
     ///
     /// @param quota asked for the partitions of each topic that is otherwise fine
     public ControllerResult<CreateTopicsResponse> createTopics(
-            MetadataImage image, CreateTopicsRequest request, short version, MutationQuota quota) {
+            MetadataImage image, CreateTopicsRequest request, short version, ControllerMutationQuota quota) {
         return topics.create(image, request, version, quota);
     }
 
     /// As above without a quota.
     public ControllerResult<CreateTopicsResponse> createTopics(
             MetadataImage image, CreateTopicsRequest request, short version) {
-        return createTopics(image, request, version, MutationQuota.UNLIMITED);
+        return createTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
     }
 
     /// Topics that were used before they were created, with default partitions and replicas. A topic that exists
@@ -137,26 +158,26 @@ public final class Controller {
 
     /// DeleteTopics, by name or by id.
     public ControllerResult<DeleteTopicsResponse> deleteTopics(
-            MetadataImage image, DeleteTopicsRequest request, short version, MutationQuota quota) {
+            MetadataImage image, DeleteTopicsRequest request, short version, ControllerMutationQuota quota) {
         return topics.delete(image, request, version, quota);
     }
 
     /// As above without a quota.
     public ControllerResult<DeleteTopicsResponse> deleteTopics(
             MetadataImage image, DeleteTopicsRequest request, short version) {
-        return deleteTopics(image, request, version, MutationQuota.UNLIMITED);
+        return deleteTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
     }
 
     /// CreatePartitions: a topic can only grow.
     public ControllerResult<CreatePartitionsResponse> createPartitions(
-            MetadataImage image, CreatePartitionsRequest request, MutationQuota quota) {
+            MetadataImage image, CreatePartitionsRequest request, ControllerMutationQuota quota) {
         return topics.grow(image, request, quota);
     }
 
     /// As above without a quota.
     public ControllerResult<CreatePartitionsResponse> createPartitions(
             MetadataImage image, CreatePartitionsRequest request) {
-        return createPartitions(image, request, MutationQuota.UNLIMITED);
+        return createPartitions(image, request, ControllerMutationQuota.UNLIMITED);
     }
 
     /// ElectLeaders: back to the preferred replica, or to a replica that may lack records.
@@ -166,7 +187,7 @@ public final class Controller {
 
     /// The partitions that an unclean election could give a leader now. It looks at every partition.
     public List<ElectionWait> electionWaits(MetadataImage image) {
-        return leaderships.waits(image);
+        return replicationControl.waits(image);
     }
 
     /// AlterPartition: a leader asks for other replicas in sync.
@@ -187,7 +208,7 @@ public final class Controller {
     /// ListPartitionReassignments: which partitions are on their way to other replicas.
     public static ListPartitionReassignmentsResponse listPartitionReassignments(
             MetadataImage image, ListPartitionReassignmentsRequest request) {
-        return Reassignments.list(image, request);
+        return PartitionReassignments.list(image, request);
     }
 
     /// UpdateFeatures: the levels that the cluster agrees on.
@@ -209,7 +230,7 @@ public final class Controller {
     /// @param voters ids of the voters of the quorum
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, Set<Integer> voters, IncrementalAlterConfigsRequest request) {
-        return withElections(image, new ConfigDecisions(voters, nodeConfig).alter(image, request));
+        return withElections(image, new ConfigurationControlManager(voters, nodeConfig).alter(image, request));
     }
 
     /// AlterConfigs: replaces everything that is set for a resource.
@@ -220,7 +241,7 @@ public final class Controller {
     /// As above; also for nodes that are only controllers.
     public ControllerResult<AlterConfigsResponse> alterConfigs(
             MetadataImage image, Set<Integer> voters, AlterConfigsRequest request) {
-        return withElections(image, new ConfigDecisions(voters, nodeConfig).replace(image, request));
+        return withElections(image, new ConfigurationControlManager(voters, nodeConfig).replace(image, request));
     }
 
     /// Which replicas are eligible to lead depends on `min.insync.replicas` and `unclean.leader.election.enable`: what
@@ -230,14 +251,14 @@ public final class Controller {
                 .map(MetadataRecord::message)
                 .filter(ConfigRecord.class::isInstance)
                 .map(ConfigRecord.class::cast)
-                .filter(config -> TopicRules.KEYS.contains(config.name()))
+                .filter(config -> ElectionConfig.KEYS.contains(config.name()))
                 .map(config -> new ConfigResource(ConfigResource.Type.of(config.resourceType()), config.resourceName()))
                 .collect(Collectors.toSet());
         if (resources.isEmpty()) {
             return changed;
         }
         var records = new ArrayList<>(changed.records());
-        records.addAll(leaderships.review(
+        records.addAll(replicationControl.review(
                 image.apply(records),
                 topic -> resources.contains(ConfigResource.allBrokers())
                         || resources.contains(ConfigResource.topic(topic.name()))));
@@ -251,7 +272,7 @@ public final class Controller {
     /// @param isHost whether a name stands for an address
     public ControllerResult<AlterClientQuotasResponse> alterClientQuotas(
             MetadataImage image, AlterClientQuotasRequest request, Predicate<String> isHost) {
-        return QuotaDecisions.alter(image, request, isHost);
+        return ClientQuotaControlManager.alter(image, request, isHost);
     }
 
     // ---- brokers and producers
@@ -363,7 +384,7 @@ public final class Controller {
             silent.forEach(broker -> sessions.expect(broker, nowMs));
         }
         if (nowMs >= balance.nextDeadlineMs()) {
-            records.addAll(leaderships.balance(image.apply(records), balance.takeDue(nowMs), MAX_BALANCED));
+            records.addAll(replicationControl.balance(image.apply(records), balance.takeDue(nowMs), MAX_BALANCED));
         }
         return new ControllerResult<>(records, silent);
     }

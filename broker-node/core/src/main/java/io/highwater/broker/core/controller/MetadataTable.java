@@ -1,5 +1,9 @@
 package io.highwater.broker.core.controller;
 
+import io.highwater.broker.core.controller.access.DelegationTokenControlManager;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
 import io.highwater.broker.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
@@ -46,7 +50,7 @@ public enum MetadataTable {
             case USERS ->
                 sum(security.acls().byId().values(), acl -> entry(acl.pattern().name(), acl.principal(), acl.host()))
                         + sum(security.credentials().values(), user -> 2 * entry(user.name()) + user.salt().length);
-            case TOKENS -> sum(security.tokens().values(), TokenDecisions::bytes);
+            case TOKENS -> sum(security.tokens().values(), DelegationTokenControlManager::bytes);
             case QUOTAS -> sum(image.quotas().all().keySet(), entity -> ENTRY_BYTES + entry(entity.toString()));
             case CONFIGS ->
                 sum(image.configs().entrySet(), one -> entry(one.getKey().name()) + bytes(one.getValue()));

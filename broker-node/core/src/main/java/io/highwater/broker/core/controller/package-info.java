@@ -1,5 +1,5 @@
 /// The controller: decides about topics, configuration and brokers. A decision is a list of metadata records; the
-/// state is what the records fold into, the [io.highwater.broker.core.controller.MetadataImage].
+/// state is what the records fold into, the [io.highwater.broker.core.controller.image.MetadataImage].
 ///
 /// Start at [io.highwater.broker.core.controller.Controller].
 @NullMarked

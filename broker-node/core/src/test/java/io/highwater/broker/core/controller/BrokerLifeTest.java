@@ -3,6 +3,9 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
 import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;

@@ -3,6 +3,12 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.QuotaKey;
+import io.highwater.broker.core.controller.image.QuotaLimit;
+import io.highwater.broker.core.controller.quota.QuotaDescriptions;
+import io.highwater.broker.core.controller.topic.ControllerMutationQuota;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.AlterClientQuotasRequest;
 import io.highwater.broker.protocol.message.AlterClientQuotasResponse;
@@ -246,7 +252,7 @@ class ClientQuotasTest {
     @Test
     void topicsBeyondTheQuotaAreRefusedOneByOne() {
         var left = new int[] {5};
-        MutationQuota quota = partitions -> left[0] > 0 && (left[0] -= partitions) > Integer.MIN_VALUE;
+        ControllerMutationQuota quota = partitions -> left[0] > 0 && (left[0] -= partitions) > Integer.MIN_VALUE;
 
         var response = cluster.commit(cluster.controller.createTopics(
                 cluster.image,

@@ -1,5 +1,11 @@
 package io.highwater.broker.core.controller;
 
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.AlterPartitionRequest;

@@ -3,6 +3,12 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.ImageWriter;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.partition.ReplicationControlManager;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.AlterPartitionReassignmentsRequest;
 import io.highwater.broker.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
@@ -67,7 +73,8 @@ class ClusterHistoryTest {
         assertThat(cluster.topic("one").partitions())
                 .allSatisfy(partition -> assertThat(partition.isMoving()).isFalse());
         cluster.image.topics().forEach(topic -> assertThat(topic.partitions()).allMatch(PartitionImage::hasLeader));
-        assertThat(MetadataImage.EMPTY.apply(Snapshot.of(cluster.image))).isEqualTo(cluster.image);
+        assertThat(MetadataImage.EMPTY.apply(ImageWriter.recordsOf(cluster.image)))
+                .isEqualTo(cluster.image);
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -144,7 +151,8 @@ class ClusterHistoryTest {
             while (!cluster.commit(cluster.controller.heartbeat(
                             cluster.image, cluster.heartbeat(broker).wantShutDown(true), nowMs))
                     .shouldShutDown()) {
-                assertThat(Leaderships.leadsAny(cluster.image, broker)).isFalse();
+                assertThat(ReplicationControlManager.leadsAny(cluster.image, broker))
+                        .isFalse();
             }
             alive.remove(broker);
         }

@@ -3,6 +3,10 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;

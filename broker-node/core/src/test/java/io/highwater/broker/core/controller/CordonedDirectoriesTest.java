@@ -2,6 +2,9 @@ package io.highwater.broker.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.image.ImageWriter;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;
@@ -38,7 +41,8 @@ class CordonedDirectoriesTest {
     void aSnapshotKnowsWhatIsCordoned() {
         cordon(2, logDirs(2));
 
-        assertThat(MetadataImage.EMPTY.apply(Snapshot.of(cluster.image))).isEqualTo(cluster.image);
+        assertThat(MetadataImage.EMPTY.apply(ImageWriter.recordsOf(cluster.image)))
+                .isEqualTo(cluster.image);
     }
 
     /// Apache Kafka 3.9 and 4.2 read the newest version of a record that their level has.

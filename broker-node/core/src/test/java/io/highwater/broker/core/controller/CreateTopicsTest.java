@@ -5,6 +5,10 @@ import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.topic.ControllerMutationQuota;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.CreatePartitionsRequest;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
@@ -66,7 +70,7 @@ class CreateTopicsTest {
                                 .name("orders")
                                 .count(7)
                                 .assignments(null))),
-                MutationQuota.UNLIMITED));
+                ControllerMutationQuota.UNLIMITED));
 
         assertThat(small.error(refused)).isEqualTo(ErrorCode.POLICY_VIOLATION);
         assertThat(refused.errorMessage())

@@ -3,6 +3,10 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.cluster.BrokerReadiness;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.topic.TopicPages;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
@@ -69,13 +73,13 @@ class FailOverTest {
         int follower = partition().replicas().getLast();
 
         die(follower);
-        assertThat(Readiness.problem(cluster.image, follower)).contains("this broker is fenced or stopping");
-        assertThat(Readiness.problem(cluster.image, partition().leader())).isEmpty();
+        assertThat(BrokerReadiness.problem(cluster.image, follower)).contains("this broker is fenced or stopping");
+        assertThat(BrokerReadiness.problem(cluster.image, partition().leader())).isEmpty();
         comeBack(follower, true);
-        assertThat(Readiness.problem(cluster.image, follower)).contains("1 replicas are not in sync: [orders-0]");
+        assertThat(BrokerReadiness.problem(cluster.image, follower)).contains("1 replicas are not in sync: [orders-0]");
         cluster.alterIsr("orders", 0, 1, 2, 3);
 
-        assertThat(Readiness.problem(cluster.image, follower)).isEmpty();
+        assertThat(BrokerReadiness.problem(cluster.image, follower)).isEmpty();
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ElectLeadersRequest;
 import io.highwater.broker.protocol.message.ElectLeadersRequest.TopicPartitions;

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.core.InvariantViolation;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.AllocateProducerIdsRequest;

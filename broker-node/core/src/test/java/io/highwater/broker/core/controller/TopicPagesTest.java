@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller;
 import static io.highwater.broker.core.controller.Cluster.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.topic.TopicPages;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeTopicPartitionsRequest;
 import io.highwater.broker.protocol.message.DescribeTopicPartitionsRequest.Cursor;

@@ -2,6 +2,9 @@ package io.highwater.broker.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.partition.ElectionWait;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ApiVersionsRequest;

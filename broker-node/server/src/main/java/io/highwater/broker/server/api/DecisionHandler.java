@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api;
 
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.controller.ControllerHost;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.gauges;
 
-import io.highwater.broker.core.controller.BrokerImage;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.raft.Standing;
 import io.highwater.broker.server.metrics.KafkaMetric;
 import io.highwater.broker.server.metrics.KafkaName;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.gauges;
 
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.runtime.Node;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.security;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.logging.DenialLog;

@@ -1,8 +1,8 @@
 package io.highwater.broker.server.wiring;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.message.AddRaftVoterRequest;
 import io.highwater.broker.protocol.message.AlterPartitionReassignmentsRequest;

@@ -1,8 +1,8 @@
 package io.highwater.broker.server.wiring;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.TokenDecisions;
+import io.highwater.broker.core.controller.access.DelegationTokenControlManager;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.api.ProduceHandler;
 import io.highwater.broker.server.api.cluster.AlterReplicaLogDirsHandler;
@@ -96,7 +96,8 @@ public record Apis(
         return all;
     }
 
-    public List<Handler<?, ?>> ofUsers(boolean hasAuthorizer, TokenDecisions tokens, TokenSecret secret) {
+    public List<Handler<?, ?>> ofUsers(
+            boolean hasAuthorizer, DelegationTokenControlManager tokens, TokenSecret secret) {
         var all = new ArrayList<>(new UserApis(host, node.metadata(), random).handlers(hasAuthorizer));
         all.addAll(new TokenApis(host, node.metadata(), background, tokens, secret).handlers());
         return all;

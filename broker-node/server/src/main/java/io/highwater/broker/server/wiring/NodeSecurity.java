@@ -1,8 +1,8 @@
 package io.highwater.broker.server.wiring;
 
-import io.highwater.broker.core.controller.ConfigResource;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.core.controller.security.SecurityImage;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.server.config.BrokerConfig;

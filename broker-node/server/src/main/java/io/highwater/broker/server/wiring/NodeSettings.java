@@ -1,8 +1,8 @@
 package io.highwater.broker.server.wiring;
 
-import io.highwater.broker.core.controller.ControllerSettings;
-import io.highwater.broker.core.controller.InternalTopics;
-import io.highwater.broker.core.controller.TokenDecisions;
+import io.highwater.broker.core.controller.access.DelegationTokenControlManager;
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.group.GroupSettings;
 import io.highwater.broker.core.group.assignor.Assignor;
 import io.highwater.broker.core.group.consumer.ConsumerSettings;
@@ -124,7 +124,7 @@ public record NodeSettings(BrokerConfig config) {
                 Limit.CONNECTIONS, MachineLimits.connections(),
                 Limit.PENDING_LOGINS, MachineLimits.pendingLogins(),
                 Limit.PRODUCERS, maxProducers(),
-                Limit.TOKENS, TokenDecisions.MAX_BYTES,
+                Limit.TOKENS, DelegationTokenControlManager.MAX_BYTES,
                 Limit.LARGE_REQUESTS, config.get(Settings.QUEUED_MAX_REQUEST_BYTES),
                 Limit.GROUPS, config.get(Settings.GROUPS_MAX_BYTES),
                 Limit.TRANSACTIONAL_IDS, config.get(Settings.TRANSACTIONS_MAX_BYTES),
@@ -181,8 +181,8 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.SHARE_STATE_SEGMENT_BYTES));
     }
 
-    public TokenDecisions tokens(RandomGenerator random) {
-        return new TokenDecisions(
+    public DelegationTokenControlManager tokens(RandomGenerator random) {
+        return new DelegationTokenControlManager(
                 config.get(Settings.TOKEN_MAX_LIFETIME_MS), config.get(Settings.TOKEN_EXPIRY_MS), random);
     }
 

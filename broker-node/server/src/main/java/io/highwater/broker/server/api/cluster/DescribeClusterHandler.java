@@ -2,7 +2,7 @@ package io.highwater.broker.server.api.cluster;
 
 import static io.highwater.broker.core.controller.security.AclOperation.ALTER;
 
-import io.highwater.broker.core.controller.BrokerImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeClusterRequest;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.cluster;
 
-import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.raft.Leadership.Progress;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;

@@ -2,7 +2,7 @@ package io.highwater.broker.server.api.cluster;
 
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
 
-import io.highwater.broker.core.controller.Features;
+import io.highwater.broker.core.controller.image.Features;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ApiKey;

@@ -2,7 +2,7 @@ package io.highwater.broker.server.api.fetch;
 
 import static io.highwater.broker.core.controller.security.AclOperation.CLUSTER_ACTION;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.core.limit.Budget;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.fetch;
 
-import io.highwater.broker.core.controller.BrokerImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.partition.PartitionReader;
 import java.util.Optional;

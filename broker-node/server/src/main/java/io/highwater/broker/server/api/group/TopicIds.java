@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.group;
 
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.quota;
 
-import io.highwater.broker.core.controller.QuotaDescriptions;
+import io.highwater.broker.core.controller.quota.QuotaDescriptions;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeClientQuotasRequest;

@@ -4,10 +4,10 @@ import static io.highwater.broker.core.controller.security.AclOperation.CREATE_T
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE_TOKENS;
 
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.TokenDecisions;
-import io.highwater.broker.core.controller.TokenDecisions.Expiry;
+import io.highwater.broker.core.controller.access.DelegationTokenControlManager;
+import io.highwater.broker.core.controller.access.DelegationTokenControlManager.Expiry;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
@@ -46,7 +46,7 @@ public record TokenApis(
         ControllerHost host,
         ClusterMetadata metadata,
         Background background,
-        TokenDecisions decisions,
+        DelegationTokenControlManager decisions,
         TokenSecret secret) {
     private static final short FIRST_WITH_REQUESTER = 3;
 

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.security;
 
-import io.highwater.broker.core.controller.AclDecisions;
-import io.highwater.broker.core.controller.ScramDecisions;
+import io.highwater.broker.core.controller.access.AclControlManager;
+import io.highwater.broker.core.controller.access.ScramControlManager;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.AlterUserScramCredentialsRequest;
@@ -44,7 +44,7 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
     }
 
     private List<Handler<?, ?>> logins() {
-        var scram = new ScramDecisions(user -> ScramHash.credential(user));
+        var scram = new ScramControlManager(user -> ScramHash.credential(user));
         return List.of(
                 new ImageHandler<>(
                         SaslSession.HANDSHAKE,
@@ -59,7 +59,7 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
                 new ImageHandler<>(
                         Api.of(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0, DescribeUserScramCredentialsRequest::read),
                         metadata,
-                        (image, _, request) -> ScramDecisions.describe(image, request)),
+                        (image, _, request) -> ScramControlManager.describe(image, request)),
                 new DecisionHandler<>(
                         Api.of(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0, 0, AlterUserScramCredentialsRequest::read),
                         host,
@@ -68,16 +68,16 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
     }
 
     private List<Handler<?, ?>> acls() {
-        var acls = new AclDecisions(text -> AddressRange.parse(text).isPresent(), random);
+        var acls = new AclControlManager(text -> AddressRange.parse(text).isPresent(), random);
         return List.of(
                 new ImageHandler<>(
-                        DESCRIBE_ACLS, metadata, (image, _, request) -> AclDecisions.describe(image, request)),
+                        DESCRIBE_ACLS, metadata, (image, _, request) -> AclControlManager.describe(image, request)),
                 new DecisionHandler<>(
                         CREATE_ACLS, host, (image, _, request) -> acls.create(image, request), NoRoom::createAcls),
                 new DecisionHandler<>(
                         DELETE_ACLS,
                         host,
-                        (image, _, request) -> AclDecisions.delete(image, request),
+                        (image, _, request) -> AclControlManager.delete(image, request),
                         NoRoom::deleteAcls));
     }
 

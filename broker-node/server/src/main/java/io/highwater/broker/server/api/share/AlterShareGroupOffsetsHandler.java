@@ -4,7 +4,7 @@ import static io.highwater.broker.core.controller.security.AclOperation.READ;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;

@@ -4,7 +4,7 @@ import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.share.state.SharePartitionKey;
 import io.highwater.broker.core.share.state.ShareState;

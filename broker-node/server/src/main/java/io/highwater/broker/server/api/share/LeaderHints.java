@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.share;
 
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.core.share.state.SharePartitionKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.api.Call;

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.topic;
 
-import io.highwater.broker.core.controller.ConfigResource;
 import io.highwater.broker.core.controller.config.ConfigSource;
+import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.highwater.broker.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;

@@ -5,8 +5,8 @@ import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DeleteTopicsRequest;

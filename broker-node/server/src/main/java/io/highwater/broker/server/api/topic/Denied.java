@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.topic;
 
-import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ErrorCode;

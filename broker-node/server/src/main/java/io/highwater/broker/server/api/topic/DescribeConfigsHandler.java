@@ -2,8 +2,8 @@ package io.highwater.broker.server.api.topic;
 
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE_CONFIGS;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeConfigsRequest;

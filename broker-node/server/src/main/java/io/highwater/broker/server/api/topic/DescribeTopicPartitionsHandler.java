@@ -3,7 +3,7 @@ package io.highwater.broker.server.api.topic;
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
-import io.highwater.broker.core.controller.TopicPages;
+import io.highwater.broker.core.controller.topic.TopicPages;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.DescribeTopicPartitionsRequest;

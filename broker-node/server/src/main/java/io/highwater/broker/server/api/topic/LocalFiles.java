@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.topic;
 
-import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;

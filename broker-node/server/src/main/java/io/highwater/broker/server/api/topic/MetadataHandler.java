@@ -4,11 +4,11 @@ import static io.highwater.broker.core.controller.security.AclOperation.CREATE;
 import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
-import io.highwater.broker.core.controller.BrokerImage;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.PartitionImage;
-import io.highwater.broker.core.controller.TopicImage;
-import io.highwater.broker.core.controller.TopicNames;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.core.controller.image.TopicNames;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;

@@ -1,10 +1,10 @@
 package io.highwater.broker.server.runtime.cluster;
 
-import io.highwater.broker.core.controller.BrokerImage;
-import io.highwater.broker.core.controller.InternalTopics;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.PartitionImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.cluster;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
 import io.highwater.broker.settings.Setting;
 
 /// The settings of this node that may change while it runs: what administrators set for it or for all brokers, else

@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.controller;
 
-import io.highwater.broker.core.controller.BrokerImage;
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
 import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;

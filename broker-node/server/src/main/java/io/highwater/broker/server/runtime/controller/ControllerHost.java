@@ -1,10 +1,10 @@
 package io.highwater.broker.server.runtime.controller;
 
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.log.store.DirectoryFaultException;

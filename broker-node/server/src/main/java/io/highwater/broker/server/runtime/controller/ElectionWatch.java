@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ElectionWait;
+import io.highwater.broker.core.controller.partition.ElectionWait;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.cluster.Stalls;
 import io.highwater.broker.server.runtime.shard.Alarm;

@@ -1,8 +1,8 @@
 package io.highwater.broker.server.runtime.controller;
 
-import io.highwater.broker.core.controller.BrokerImage;
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.controller;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
 import io.highwater.broker.server.runtime.quorum.MetadataFold.Folded;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.highwater.broker.server.runtime.controller;
 
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
 import io.highwater.broker.core.controller.MetadataTable;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import java.util.EnumMap;

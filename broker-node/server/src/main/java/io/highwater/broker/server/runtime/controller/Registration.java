@@ -1,10 +1,10 @@
 package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;

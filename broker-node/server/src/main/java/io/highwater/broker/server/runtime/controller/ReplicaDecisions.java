@@ -1,8 +1,8 @@
 package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.message.AlterPartitionRequest;
 import io.highwater.broker.protocol.message.AlterPartitionResponse;

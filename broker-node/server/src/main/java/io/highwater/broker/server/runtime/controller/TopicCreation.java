@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.InternalTopics;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;

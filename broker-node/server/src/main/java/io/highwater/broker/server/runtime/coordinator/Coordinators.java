@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.coordinator;
 
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.core.group.CoordinatorPartition;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;

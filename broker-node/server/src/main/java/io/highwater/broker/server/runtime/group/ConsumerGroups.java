@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.group;
 
-import io.highwater.broker.core.controller.ConfigResource;
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.core.group.consumer.ConsumerSettings;
 import io.highwater.broker.core.group.state.Topic;
 import io.highwater.broker.core.group.state.Topics;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.group;
 
-import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.group.GroupSettings;
 import io.highwater.broker.core.limit.Budget;

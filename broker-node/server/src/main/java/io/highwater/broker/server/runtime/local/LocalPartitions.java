@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.local;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.PartitionImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.metrics.LogMetrics;

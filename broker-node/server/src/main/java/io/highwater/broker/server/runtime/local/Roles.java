@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.local;
 
-import io.highwater.broker.core.controller.BrokerImage;
-import io.highwater.broker.core.controller.ConfigDescriptions;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.core.replication.PartitionState;
 import io.highwater.broker.core.replication.ReplicationEvent;
 import io.highwater.broker.protocol.TopicPartition;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.metadata.UserScramCredentialRecord;
 import io.highwater.broker.protocol.record.RecordBatch;

@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.core.raft.RaftLog.VotersAt;
 import io.highwater.broker.log.FetchResult;
 import io.highwater.broker.log.PartitionLog;

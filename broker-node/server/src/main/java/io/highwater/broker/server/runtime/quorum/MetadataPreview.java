@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskEntry;
 import io.highwater.broker.protocol.metadata.FeatureLevelRecord;

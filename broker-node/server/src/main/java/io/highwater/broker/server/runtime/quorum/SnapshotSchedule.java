@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.Snapshot;
+import io.highwater.broker.core.controller.image.ImageWriter;
 import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.server.runtime.quorum.MetadataFold.Folded;
@@ -68,7 +68,7 @@ public final class SnapshotSchedule {
         long nowMs = shard.nowMs();
         return background
                 .submit(shard, () -> {
-                    log.snapshots().write(position, voters, Snapshot.of(folded.image()), nowMs);
+                    log.snapshots().write(position, voters, ImageWriter.recordsOf(folded.image()), nowMs);
                     return position;
                 })
                 .handle((written, error) -> {

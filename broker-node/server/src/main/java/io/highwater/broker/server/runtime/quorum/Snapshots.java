@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.log.store.Disk;

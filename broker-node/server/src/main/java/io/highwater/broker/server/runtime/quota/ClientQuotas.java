@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.quota;
 
-import io.highwater.broker.core.controller.MutationQuota;
-import io.highwater.broker.core.controller.QuotaKey;
-import io.highwater.broker.core.controller.QuotaLimit;
-import io.highwater.broker.core.controller.QuotaLimit.Sharers;
+import io.highwater.broker.core.controller.image.QuotaKey;
+import io.highwater.broker.core.controller.image.QuotaLimit;
+import io.highwater.broker.core.controller.image.QuotaLimit.Sharers;
+import io.highwater.broker.core.controller.topic.ControllerMutationQuota;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.quota.Meter;
 import io.highwater.broker.core.quota.Meters;
@@ -176,7 +176,7 @@ public final class ClientQuotas {
     /// What one request may still do to partitions, and how long its client has to wait after it.
     ///
     /// Thread-safety: none; owned by the controller's shard.
-    public final class Mutations implements MutationQuota {
+    public final class Mutations implements ControllerMutationQuota {
         private final Optional<QuotaLimit> limit;
         private final String user;
         private final boolean strict;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quota;
 
-import io.highwater.broker.core.controller.QuotaImage;
+import io.highwater.broker.core.controller.image.ClientQuotasImage;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.quota.Meters;
 import io.highwater.broker.core.quota.SlidingRate;
@@ -30,7 +30,7 @@ public final class ConnectionRates {
     private final QuotaMetrics metrics;
     private final Background background;
     private final long longestMs;
-    private volatile Names names = new Names(QuotaImage.EMPTY, Map.of());
+    private volatile Names names = new Names(ClientQuotasImage.EMPTY, Map.of());
     private final ReentrantLock lock = new ReentrantLock();
 
     /// Touched with the lock in hand only.
@@ -70,7 +70,7 @@ public final class ConnectionRates {
     }
 
     /// The name under which an address has a quota; the address itself when it has none or that is not known yet.
-    private String nameOf(InetAddress address, QuotaImage quotas) {
+    private String nameOf(InetAddress address, ClientQuotasImage quotas) {
         Names known = names;
         if (!known.isOf(quotas)) {
             names = new Names(quotas, known.byAddress());
@@ -81,14 +81,14 @@ public final class ConnectionRates {
     }
 
     /// How addresses are named in quotas, where that is not the way in which Java writes them.
-    private record Names(QuotaImage quotas, Map<String, String> byAddress) {
+    private record Names(ClientQuotasImage quotas, Map<String, String> byAddress) {
         @SuppressWarnings("ReferenceEquality") // whether it is this very image, not whether it looks the same
-        boolean isOf(QuotaImage image) {
+        boolean isOf(ClientQuotasImage image) {
             return quotas == image;
         }
 
         /// Asks the resolver of the machine, which may take its time.
-        static Names resolve(QuotaImage quotas) {
+        static Names resolve(ClientQuotasImage quotas) {
             var byAddress = new HashMap<String, String>();
             for (String name : quotas.addresses()) {
                 try {

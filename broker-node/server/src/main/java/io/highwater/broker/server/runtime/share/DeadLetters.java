@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.share;
 
-import io.highwater.broker.core.controller.ConfigResource;
+import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.core.share.DeadLetter;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.protocol.ApiKey;

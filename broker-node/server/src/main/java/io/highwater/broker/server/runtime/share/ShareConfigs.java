@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.share;
 
-import io.highwater.broker.core.controller.ConfigResource;
-import io.highwater.broker.core.controller.Features;
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.Features;
 import io.highwater.broker.core.group.share.ShareSettings;
 import io.highwater.broker.core.share.DeliverySettings;
 import io.highwater.broker.server.runtime.cluster.ClusterMetadata;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.share;
 
-import io.highwater.broker.core.controller.PartitionImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
 import io.highwater.broker.core.group.share.StateChange;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.share.state.ShareCoordinator;

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.tier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.protocol.Uuid;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.tier;
 
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.LogFile;

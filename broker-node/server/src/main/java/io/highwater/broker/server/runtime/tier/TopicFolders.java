@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.tier;
 
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.Uuid;
 import java.util.ArrayList;
 import java.util.HashSet;

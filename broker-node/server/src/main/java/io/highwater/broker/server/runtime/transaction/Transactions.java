@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.transaction;
 
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.InternalTopics;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.transaction.Grant;
 import io.highwater.broker.core.transaction.TransactionCoordinator;
 import io.highwater.broker.core.transaction.TransactionVersion;

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.upkeep;
 
-import io.highwater.broker.core.controller.PartitionImage;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.log.LogRepair;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.ApiKey;

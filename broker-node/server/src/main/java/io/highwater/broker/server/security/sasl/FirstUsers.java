@@ -2,8 +2,8 @@ package io.highwater.broker.server.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.ScramDecisions;
+import io.highwater.broker.core.controller.access.ScramControlManager;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.protocol.metadata.UserScramCredentialRecord;
 import io.highwater.broker.server.config.InvalidConfigurationException;
 import java.util.Base64;
@@ -44,9 +44,9 @@ public final class FirstUsers {
         all(OPTION, text)
                 .forEach(option ->
                         options.put(option.group(1), Objects.requireNonNullElse(option.group(2), option.group(3))));
-        int iterations =
-                Integer.parseInt(options.getOrDefault("iterations", Integer.toString(ScramDecisions.MIN_ITERATIONS)));
-        if (iterations < ScramDecisions.MIN_ITERATIONS || iterations > ScramDecisions.MAX_ITERATIONS) {
+        int iterations = Integer.parseInt(
+                options.getOrDefault("iterations", Integer.toString(ScramControlManager.MIN_ITERATIONS)));
+        if (iterations < ScramControlManager.MIN_ITERATIONS || iterations > ScramControlManager.MAX_ITERATIONS) {
             throw new IllegalArgumentException("iterations");
         }
         String password = options.get("password");

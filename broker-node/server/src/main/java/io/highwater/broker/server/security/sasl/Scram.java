@@ -2,7 +2,7 @@ package io.highwater.broker.server.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.controller.ScramDecisions;
+import io.highwater.broker.core.controller.access.ScramControlManager;
 import io.highwater.broker.core.controller.security.SecurityImage;
 import io.highwater.broker.core.controller.security.SecurityImage.ScramUser;
 import io.highwater.broker.log.segment.BatchScanner.Step;
@@ -74,16 +74,16 @@ final class Scram implements Mechanism {
         if (token == null || !tokens.isSet() || token.expirationTimestamp() < System.currentTimeMillis()) {
             return decoy(id);
         }
-        byte[] salted = hash.salted(ScramHash.base64(tokens.hmac(id)), salt(id), ScramDecisions.MIN_ITERATIONS);
+        byte[] salted = hash.salted(ScramHash.base64(tokens.hmac(id)), salt(id), ScramControlManager.MIN_ITERATIONS);
         var owner = new Principal(token.owner().substring(token.owner().indexOf(':') + 1), true);
         return new Account(
-                hash.credential(id, salted, salt(id), ScramDecisions.MIN_ITERATIONS),
+                hash.credential(id, salted, salt(id), ScramControlManager.MIN_ITERATIONS),
                 owner,
                 token.expirationTimestamp());
     }
 
     private Account decoy(String name) {
-        return new Account(hash.credential(name, decoyKey, salt(name), ScramDecisions.MIN_ITERATIONS), null, 0);
+        return new Account(hash.credential(name, decoyKey, salt(name), ScramControlManager.MIN_ITERATIONS), null, 0);
     }
 
     /// In the form that Apache Kafka's tools give to salts.

@@ -2,7 +2,7 @@ package io.highwater.broker.server.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.controller.ScramDecisions;
+import io.highwater.broker.core.controller.access.ScramControlManager;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -61,7 +61,7 @@ final class ScramClient {
             Matcher parts = CHALLENGE.matcher(challenge);
             if (!parts.matches()
                     || !parts.group(1).startsWith(nonce)
-                    || Integer.parseInt(parts.group(3)) < ScramDecisions.MIN_ITERATIONS) {
+                    || Integer.parseInt(parts.group(3)) < ScramControlManager.MIN_ITERATIONS) {
                 throw new LoginFailedException("the challenge of the other node is not valid");
             }
             byte[] secret = salted(parts.group(2), Integer.parseInt(parts.group(3)));

@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerSettings;
+import io.highwater.broker.core.controller.config.ControllerSettings;
 import io.highwater.broker.core.raft.RaftSettings;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;

@@ -3,10 +3,10 @@ package io.highwater.broker.server.runtime.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.ControllerSettings;
-import io.highwater.broker.core.controller.Features;
-import io.highwater.broker.core.controller.MetadataImage;
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;

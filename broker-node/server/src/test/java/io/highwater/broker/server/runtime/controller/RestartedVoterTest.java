@@ -3,12 +3,12 @@ package io.highwater.broker.server.runtime.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.core.controller.Controller;
-import io.highwater.broker.core.controller.ControllerResult;
-import io.highwater.broker.core.controller.ControllerSettings;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
-import io.highwater.broker.core.controller.MetadataRecordCodec;
-import io.highwater.broker.core.controller.TopicImage;
+import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.RaftSettings;
 import io.highwater.broker.core.raft.ReplicaKey;

@@ -2,9 +2,9 @@ package io.highwater.broker.server.runtime.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.broker.core.controller.ConfigDescriptions;
-import io.highwater.broker.core.controller.MetadataImage;
-import io.highwater.broker.core.controller.MetadataRecord;
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchRequest;

@@ -1,0 +1,125 @@
+package io.highwater.broker.core.controller.access;
+
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.result.ControllerResult;
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.metadata.DelegationTokenRecord;
+import io.highwater.broker.protocol.metadata.RemoveDelegationTokenRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Issues, renews and ends delegation tokens. Times are milliseconds since 1970. Source: KIP-48, KIP-373.
+///
+/// @param maxLifetimeMs how long a token can be renewed
+/// @param expiryMs      how long it is valid without a renewal
+/// @param random        source of ids
+public record DelegationTokenControlManager(long maxLifetimeMs, long expiryMs, RandomGenerator random) {
+    /// Room for 10,000 ordinary tokens of one user. The same on every node, because each holds all tokens.
+    public static final long MAX_BYTES = 8 * 1024 * 1024;
+
+    /// What a token takes on the heap without the names of its parties.
+    private static final int TOKEN_BYTES = 400;
+
+    private static final int PARTY_BYTES = 50;
+    private static final int MAX_RENEWERS = 20;
+    private static final int MAX_CHARACTERS = 1_000;
+
+    /// @param expiresAtMs -1 with an error
+    public record Expiry(ErrorCode error, long expiresAtMs) {
+        public static Expiry refused(ErrorCode error) {
+            return new Expiry(error, -1);
+        }
+    }
+
+    /// Issues a token, and removes those that have expired. Empty when its requester has no room for it.
+    ///
+    /// @param parties    has the owner, the requester and the renewers; becomes the token
+    /// @param lifetimeMs what the client asks for; the longest unless it is positive
+    public ControllerResult<Optional<DelegationTokenRecord>> create(
+            MetadataImage image, DelegationTokenRecord parties, long lifetimeMs, long nowMs) {
+        var tokens = image.security().tokens().values();
+        var records = new ArrayList<MetadataRecord>();
+        tokens.stream()
+                .filter(token -> token.expirationTimestamp() < nowMs)
+                .limit(MetadataRecord.MAX_PER_BATCH - 1)
+                .forEach(token -> records.add(removal(token)));
+        if (!hasRoom(image, parties, nowMs)
+                || parties.renewers().size() > MAX_RENEWERS
+                || parties.owner().length()
+                                + String.join("", parties.renewers()).length()
+                        > MAX_CHARACTERS) {
+            return new ControllerResult<>(records, Optional.empty());
+        }
+        long endMs = after(nowMs, atMost(lifetimeMs, maxLifetimeMs));
+        var token = parties.tokenId(Uuid.random(random).toString())
+                .issueTimestamp(nowMs)
+                .maxTimestamp(endMs)
+                .expirationTimestamp(Math.min(endMs, after(nowMs, expiryMs)));
+        records.add(MetadataRecord.of(token));
+        return new ControllerResult<>(records, Optional.of(token));
+    }
+
+    /// @param periodMs from now on; the longest unless it is positive
+    public ControllerResult<Expiry> renew(DelegationTokenRecord token, String principal, long periodMs, long nowMs) {
+        return expire(token, principal, atMost(periodMs, expiryMs), nowMs);
+    }
+
+    /// @param periodMs from now on; a negative one removes the token
+    public ControllerResult<Expiry> expire(DelegationTokenRecord token, String principal, long periodMs, long nowMs) {
+        if (!token.owner().equals(principal) && !token.renewers().contains(principal)) {
+            return new ControllerResult<>(List.of(), Expiry.refused(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH));
+        }
+        if (periodMs < 0) {
+            return new ControllerResult<>(List.of(removal(token)), new Expiry(ErrorCode.NONE, nowMs));
+        }
+        if (token.expirationTimestamp() < nowMs) {
+            return new ControllerResult<>(List.of(), Expiry.refused(ErrorCode.DELEGATION_TOKEN_EXPIRED));
+        }
+        var changed = new DelegationTokenRecord()
+                .tokenId(token.tokenId())
+                .owner(token.owner())
+                .requester(token.requester())
+                .renewers(token.renewers())
+                .issueTimestamp(token.issueTimestamp())
+                .maxTimestamp(token.maxTimestamp())
+                .expirationTimestamp(Math.min(token.maxTimestamp(), after(nowMs, periodMs)));
+        return new ControllerResult<>(
+                List.of(MetadataRecord.of(changed)), new Expiry(ErrorCode.NONE, changed.expirationTimestamp()));
+    }
+
+    private static boolean hasRoom(MetadataImage image, DelegationTokenRecord wanted, long nowMs) {
+        long used = bytes(wanted);
+        long held = used;
+        for (var token : image.security().tokens().values()) {
+            long bytes = token.expirationTimestamp() < nowMs ? 0 : bytes(token);
+            used += bytes;
+            held += token.requester().equals(wanted.requester()) ? bytes : 0;
+        }
+        return Budget.isFair(MAX_BYTES, used, held);
+    }
+
+    public static long bytes(DelegationTokenRecord token) {
+        return TOKEN_BYTES
+                + Stream.concat(Stream.of(token.owner(), token.requester()), token.renewers().stream())
+                        .mapToLong(party -> PARTY_BYTES + 2L * party.length())
+                        .sum();
+    }
+
+    private static MetadataRecord removal(DelegationTokenRecord token) {
+        return MetadataRecord.of(new RemoveDelegationTokenRecord().tokenId(token.tokenId()));
+    }
+
+    private static long atMost(long wantedMs, long longestMs) {
+        return wantedMs > 0 ? Math.min(wantedMs, longestMs) : longestMs;
+    }
+
+    private static long after(long nowMs, long periodMs) {
+        return nowMs + Math.min(periodMs, Long.MAX_VALUE - nowMs);
+    }
+}

@@ -1,0 +1,145 @@
+package io.highwater.broker.core.controller.cluster;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// The brokers that the active controller takes for alive. Time is an argument, in milliseconds of a clock that only
+/// goes forward.
+///
+/// ```
+/// begin ──▶ expected ─────────────silent for the session time-out──┐
+///              │ heard                                             ▼
+///              ▼  ┌────────────────silent for the session time-out─▶ expired
+///            alive                                                 ▲
+///              │ ▲ heard                                           │
+///   connection ▼ │                                                 │
+///        disconnected ─────────────silent for the grace────────────┘
+/// ```
+///
+/// A broker whose heartbeats were punctual lately is fenced after half the session time-out. A broker on an overloaded
+/// machine is fenced only after the whole time-out.
+///
+/// A controller that was suspended, or hardly gets processor time, must not end sessions whose heartbeats it could not
+/// receive: when [#expired] is asked late, every broker that is due gets about as much time again, once.
+public final class BrokerHeartbeatManager {
+    /// A broker counts as dead, not as slow, when its silence is this many times its longest pause.
+    private static final int TIMES_SLOWER = 3;
+    /// With each sign of life this part of the longest pause is forgotten.
+    private static final int FORGOTTEN = 32;
+
+    /// Long, because each renewal of a kept session wakes an idle node.
+    private static final long KEPT_MS = 3_600_000;
+
+    private final long timeoutMs;
+    private final long graceMs;
+    private final Map<Integer, Session> sessions = new HashMap<>();
+
+    /// @param isExcusable whether it gets more time if we were late
+    /// @param heardMs     its last sign of life, or when we began to expect one
+    /// @param pauseMs     the longest time between two signs of life, lately
+    private record Session(long deadlineMs, State state, boolean isExcusable, long heardMs, long pauseMs) {
+        Session until(long deadlineMs, State state, boolean isExcusable) {
+            return new Session(deadlineMs, state, isExcusable, heardMs, pauseMs);
+        }
+    }
+
+    private enum State {
+        EXPECTED,
+        ALIVE,
+        DISCONNECTED
+    }
+
+    /// @param timeoutMs silence after which any broker counts as dead
+    /// @param graceMs   silence after which it does when its connection broke
+    public BrokerHeartbeatManager(long timeoutMs, long graceMs) {
+        this.timeoutMs = timeoutMs;
+        this.graceMs = graceMs;
+    }
+
+    /// Forgets everything and expects to hear of these brokers.
+    public void begin(Collection<Integer> brokers, long nowMs) {
+        sessions.clear();
+        brokers.forEach(broker -> expect(broker, nowMs));
+    }
+
+    /// The broker has a whole time-out to be heard.
+    public void expect(int broker, long nowMs) {
+        sessions.put(broker, unknown(State.EXPECTED, nowMs));
+    }
+
+    /// The broker gave a sign of life.
+    void heard(int broker, long nowMs) {
+        var session = sessions.get(broker);
+        if (session == null || session.state() == State.EXPECTED) {
+            sessions.put(broker, unknown(State.ALIVE, nowMs));
+        } else {
+            sessions.put(broker, heardAgain(session, nowMs));
+        }
+    }
+
+    private Session unknown(State state, long nowMs) {
+        return new Session(nowMs + timeoutMs, state, true, nowMs, timeoutMs / TIMES_SLOWER);
+    }
+
+    private Session heardAgain(Session session, long nowMs) {
+        var lately = session.pauseMs() - session.pauseMs() / FORGOTTEN;
+        var pauseMs = Math.clamp(nowMs - session.heardMs(), lately, timeoutMs / TIMES_SLOWER);
+        var patienceMs = Math.max(TIMES_SLOWER * pauseMs, timeoutMs / 2);
+        return new Session(nowMs + patienceMs, State.ALIVE, true, nowMs, pauseMs);
+    }
+
+    /// A connection between the controller and the broker broke.
+    public void disconnected(int broker, long nowMs) {
+        sessions.computeIfPresent(
+                broker,
+                (_, session) -> session.until(
+                        Math.min(session.deadlineMs(), nowMs + graceMs), State.DISCONNECTED, session.isExcusable()));
+    }
+
+    /// The broker is on this very node: its session goes on without heartbeats, which may be stuck behind other work.
+    public void keep(int broker, long nowMs) {
+        sessions.computeIfPresent(broker, (_, session) -> session.until(nowMs + KEPT_MS, session.state(), true));
+    }
+
+    void end(int broker) {
+        sessions.remove(broker);
+    }
+
+    /// Whether the process gave a sign of life, and its connection has not broken since.
+    boolean isAlive(int broker) {
+        var session = sessions.get(broker);
+        return session != null && session.state() == State.ALIVE;
+    }
+
+    /// When the next broker expires unless it is heard before.
+    public OptionalLong nextDeadlineMs() {
+        return sessions.values().stream().mapToLong(Session::deadlineMs).min();
+    }
+
+    /// Takes out the brokers that were silent for too long.
+    public List<Integer> expired(long nowMs) {
+        var due = sessions.entrySet().stream()
+                .filter(session -> session.getValue().deadlineMs() <= nowMs)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        var excused = due.stream().filter(broker -> excuse(broker, nowMs)).toList();
+        var expired = due.stream().filter(broker -> !excused.contains(broker)).toList();
+        expired.forEach(sessions::remove);
+        return expired;
+    }
+
+    private boolean excuse(int broker, long nowMs) {
+        var session = sessions.get(broker);
+        if (session == null || !session.isExcusable() || nowMs - session.deadlineMs() <= graceMs) {
+            return false;
+        }
+        var lateMs = nowMs - session.deadlineMs();
+        var moreMs = session.state() == State.DISCONNECTED ? graceMs : Math.min(lateMs, timeoutMs);
+        sessions.put(broker, session.until(nowMs + moreMs, session.state(), false));
+        return true;
+    }
+}

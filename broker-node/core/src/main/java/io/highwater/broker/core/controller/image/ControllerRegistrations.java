@@ -1,0 +1,52 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.protocol.metadata.RegisterControllerRecord;
+import io.highwater.broker.protocol.metadata.UnregisterControllerRecord;
+import io.highwater.broker.protocol.wire.ApiMessage;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Records of Apache Kafka that nothing here acts on: registrations of controllers. They are kept, so that Apache Kafka
+/// finds them when it goes on with the data.
+final class ControllerRegistrations {
+    private final Map<Integer, ApiMessage> byKey;
+
+    ControllerRegistrations() {
+        this.byKey = new LinkedHashMap<>();
+    }
+
+    ControllerRegistrations(ControllerRegistrations other) {
+        this.byKey = new LinkedHashMap<>(other.byKey);
+    }
+
+    Collection<ApiMessage> all() {
+        return Collections.unmodifiableCollection(byKey.values());
+    }
+
+    /// Takes note of a record. Kinds that say nothing lasting change nothing.
+    void apply(ApiMessage record) {
+        switch (record) {
+            case RegisterControllerRecord node -> byKey.put(node.controllerId(), node);
+            case UnregisterControllerRecord node -> byKey.remove(node.controllerId());
+            default -> {}
+        }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ControllerRegistrations records && byKey.equals(records.byKey);
+    }
+
+    @Override
+    public int hashCode() {
+        return byKey.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return byKey.size() + " kept records";
+    }
+}

@@ -1,0 +1,193 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.core.controller.image.BrokerImage.SupportedLevels;
+import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
+import io.highwater.broker.protocol.metadata.FeatureLevelRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The features that this program has, with the levels that it can run. Apache Kafka has more; what a cluster has
+/// agreed on about those is kept, and nothing acts on it.
+public final class Features {
+    /// What the records of the metadata log look like.
+    public static final String METADATA = "metadata.version";
+
+    /// Level of `metadata.version` that a new cluster begins with: Apache Kafka 4.4-IV2.
+    public static final short METADATA_VERSION = 33;
+
+    /// Whether replicas that are not in sync stay eligible to lead (KIP-966).
+    public static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
+
+    /// The protocol of transactions that clients may use (KIP-890).
+    public static final String TRANSACTIONS = "transaction.version";
+
+    /// Whether consumers may use the protocol in which the broker assigns partitions (KIP-848).
+    public static final String GROUPS = "group.version";
+
+    /// Whether there are share groups (1, KIP-932), and dead letters for them (2, KIP-1191).
+    public static final String SHARES = "share.version";
+
+    /// Only in registrations, never agreed on: the broker reports its logs of partitions without a leader.
+    public static final String LOG_REPORTS = "highwater.log.reports";
+
+    /// From this level on, the metadata has eligible replicas: Apache Kafka 4.0-IV1.
+    public static final short WITH_ELIGIBLE_REPLICAS = 23;
+
+    /// From this level on, the metadata has cordoned log directories: Apache Kafka 4.3-IV0.
+    public static final short WITH_CORDONED_DIRECTORIES = 30;
+
+    /// From this level on, ACLs may name CIDR ranges: Apache Kafka 4.4-IV1.
+    public static final short WITH_ADDRESS_RANGES = 32;
+
+    /// From this level on, the metadata has log directories: Apache Kafka 3.7-IV2.
+    private static final short LOWEST = 17;
+
+    private static final NavigableMap<String, SupportedLevels> SUPPORTED = new TreeMap<>(Map.of(
+            METADATA,
+            new SupportedLevels(LOWEST, METADATA_VERSION),
+            ELIGIBLE_LEADER_REPLICAS,
+            new SupportedLevels((short) 0, (short) 1),
+            GROUPS,
+            new SupportedLevels((short) 0, (short) 1),
+            SHARES,
+            new SupportedLevels((short) 0, (short) 2),
+            TRANSACTIONS,
+            new SupportedLevels((short) 0, (short) 2)));
+
+    /// All that clusters of version 0.1 have agreed on. Their replicas stay eligible although no level says so.
+    private static final Map<String, Short> OF_VERSION_0_1 = Map.of(METADATA, (short) 30);
+
+    private Features() {}
+
+    /// By name the levels that this program can run.
+    public static Map<String, SupportedLevels> supported() {
+        return Map.copyOf(SUPPORTED);
+    }
+
+    /// What a broker of this program registers with.
+    public static List<BrokerRegistrationRequest.Feature> ofRegistration() {
+        var features = new TreeMap<>(SUPPORTED);
+        features.put(LOG_REPORTS, new SupportedLevels((short) 0, (short) 1));
+        return features.entrySet().stream()
+                .map(feature -> new BrokerRegistrationRequest.Feature()
+                        .name(feature.getKey())
+                        .minSupportedVersion(feature.getValue().min())
+                        .maxSupportedVersion(feature.getValue().max()))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /// The level of the metadata that a cluster has agreed on.
+    public static short metadataVersion(MetadataImage image) {
+        return image.features().getOrDefault(METADATA, METADATA_VERSION);
+    }
+
+    /// Whether every broker understands cordoned log directories. Version 0.1 does not, whatever the level says.
+    public static boolean hasCordonedDirectories(MetadataImage image) {
+        return metadataVersion(image) >= WITH_CORDONED_DIRECTORIES
+                && !image.features().equals(OF_VERSION_0_1);
+    }
+
+    /// Whether every broker can coordinate transactions and write their markers. Version 0.1 cannot.
+    public static boolean hasTransactions(MetadataImage image) {
+        return allKnow(image, TRANSACTIONS);
+    }
+
+    /// Whether consumer groups are switched on, and every broker can load them.
+    public static boolean hasConsumerGroups(MetadataImage image) {
+        return image.features().containsKey(GROUPS) && allKnow(image, GROUPS);
+    }
+
+    /// The level of [#SHARES]; 0 unless every broker can serve share groups.
+    public static int shareVersion(MetadataImage image) {
+        return allKnow(image, SHARES) ? image.features().getOrDefault(SHARES, (short) 0) : 0;
+    }
+
+    private static boolean allKnow(MetadataImage image, String feature) {
+        return supportedByAll(image).containsKey(feature);
+    }
+
+    /// What a new cluster agrees on.
+    public static List<MetadataRecord> ofNewCluster() {
+        return SUPPORTED.entrySet().stream()
+                .map(feature -> record(feature.getKey(), feature.getValue().max()))
+                .toList();
+    }
+
+    public static MetadataRecord record(String feature, short level) {
+        return new MetadataRecord(new FeatureLevelRecord().name(feature).featureLevel(level), (short) 0);
+    }
+
+    /// Whether replicas that are not in sync stay eligible to lead.
+    public static boolean keepsEligible(MetadataImage image) {
+        return image.features().containsKey(ELIGIBLE_LEADER_REPLICAS)
+                || image.features().equals(OF_VERSION_0_1);
+    }
+
+    /// What a registration switches on, because it has replaced the last broker of an older version.
+    ///
+    /// A cluster of version 0.1 says that its replicas stay eligible: Apache Kafka would otherwise not elect them
+    /// when it goes on with the data. Consumer groups and share groups are switched on only once, so an
+    /// administrator can switch them off.
+    public static List<MetadataRecord> missing(MetadataImage before, MetadataImage after) {
+        var records = new ArrayList<MetadataRecord>();
+        if (hasTransactions(after) && after.features().equals(OF_VERSION_0_1)) {
+            records.addAll(List.of(record(ELIGIBLE_LEADER_REPLICAS, (short) 1), record(TRANSACTIONS, (short) 2)));
+        }
+        for (String feature : List.of(GROUPS, SHARES)) {
+            if (!before.brokers().isEmpty()
+                    && !allKnow(before, feature)
+                    && allKnow(after, feature)
+                    && !after.features().containsKey(feature)) {
+                records.add(record(
+                        feature, Objects.requireNonNull(SUPPORTED.get(feature)).max()));
+            }
+        }
+        return records;
+    }
+
+    /// What stands in the way of going on with a cluster, as a sentence that says what to do.
+    ///
+    /// @param agreed the levels that the cluster has agreed on
+    public static Optional<String> obstacle(Map<String, Short> agreed) {
+        short level = agreed.getOrDefault(METADATA, LOWEST);
+        if (level > METADATA_VERSION) {
+            return Optional.of(
+                    "the cluster uses metadata.version %s, and this version of the program knows %s at most; start a newer one, or lower the level with 'kafka-features.sh downgrade --metadata' while the program that wrote the folder runs; the folder stays as it is"
+                            .formatted(level, METADATA_VERSION));
+        }
+        return level < LOWEST
+                ? Optional.of(
+                        "the cluster uses metadata.version %s, and this program needs %s (Apache Kafka 3.7) at least; raise the level with 'kafka-features.sh upgrade --release-version 4.0' while the program that wrote the folder runs; the folder stays as it is"
+                                .formatted(level, LOWEST))
+                : Optional.empty();
+    }
+
+    /// What all brokers can run. A feature that one of them does not know cannot be used.
+    static NavigableMap<String, SupportedLevels> supportedByAll(MetadataImage image) {
+        var common = new TreeMap<String, SupportedLevels>();
+        var first = true;
+        for (var broker : image.brokers().values()) {
+            if (first) {
+                common.putAll(broker.features());
+                first = false;
+            } else {
+                common.keySet().retainAll(broker.features().keySet());
+                common.replaceAll((name, levels) -> intersection(levels, broker, name));
+            }
+        }
+        common.remove(LOG_REPORTS);
+        return common;
+    }
+
+    private static SupportedLevels intersection(SupportedLevels levels, BrokerImage broker, String name) {
+        var other = broker.features().getOrDefault(name, levels);
+        return new SupportedLevels(
+                (short) Math.max(levels.min(), other.min()), (short) Math.min(levels.max(), other.max()));
+    }
+}

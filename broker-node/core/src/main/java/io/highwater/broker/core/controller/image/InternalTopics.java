@@ -1,0 +1,75 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import java.util.List;
+
+/// Topics that the broker keeps for itself.
+public final class InternalTopics {
+    /// Committed offsets and members of groups.
+    public static final String CONSUMER_OFFSETS = "__consumer_offsets";
+
+    /// The state of each transactional id.
+    public static final String TRANSACTION_STATE = "__transaction_state";
+
+    /// Which records each share group has finished.
+    public static final String SHARE_GROUP_STATE = "__share_group_state";
+
+    /// The log of the cluster's metadata; not a topic that clients can create or delete.
+    public static final String CLUSTER_METADATA = "__cluster_metadata";
+
+    private InternalTopics() {}
+
+    /// How to create the topic of committed offsets: compacted, because only the newest offset counts.
+    public static CreatableTopic consumerOffsets(int partitions, short replicationFactor, int segmentBytes) {
+        var topic = new CreatableTopic()
+                .name(CONSUMER_OFFSETS)
+                .numPartitions(partitions)
+                .replicationFactor(replicationFactor);
+        topic.configs().add(config("cleanup.policy", "compact"));
+        topic.configs().add(config("compression.type", "producer"));
+        topic.configs().add(config("segment.bytes", Integer.toString(segmentBytes)));
+        return topic;
+    }
+
+    /// How to create the topic of transactions. A lost decision would tear a transaction, so only a replica with all
+    /// records may lead.
+    public static CreatableTopic transactionState(
+            int partitions, short replicationFactor, int minInSync, int segmentBytes) {
+        return new CreatableTopic()
+                .name(TRANSACTION_STATE)
+                .numPartitions(partitions)
+                .replicationFactor(replicationFactor)
+                .configs(List.of(
+                        config("cleanup.policy", "compact"),
+                        config("compression.type", "uncompressed"),
+                        config("min.insync.replicas", Integer.toString(minInSync)),
+                        config("segment.bytes", Integer.toString(segmentBytes)),
+                        config("unclean.leader.election.enable", "false")));
+    }
+
+    /// How to create the topic of share groups. Its records are changes, so it is not compacted: its coordinators
+    /// delete what lies before their snapshots.
+    public static CreatableTopic shareGroupState(
+            int partitions, short replicationFactor, int minInSync, int segmentBytes) {
+        return new CreatableTopic()
+                .name(SHARE_GROUP_STATE)
+                .numPartitions(partitions)
+                .replicationFactor(replicationFactor)
+                .configs(List.of(
+                        config("cleanup.policy", "delete"),
+                        config("compression.type", "producer"),
+                        config("min.insync.replicas", Integer.toString(minInSync)),
+                        config("segment.bytes", Integer.toString(segmentBytes)),
+                        config("retention.ms", "-1"),
+                        config("retention.bytes", "-1")));
+    }
+
+    private static CreatableTopicConfig config(String name, String value) {
+        return new CreatableTopicConfig().name(name).value(value);
+    }
+
+    public static boolean isInternal(String topic) {
+        return topic.equals(CONSUMER_OFFSETS) || topic.equals(TRANSACTION_STATE) || topic.equals(SHARE_GROUP_STATE);
+    }
+}

@@ -1,0 +1,205 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.core.controller.security.SecurityImage;
+import io.highwater.broker.protocol.Uuid;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What the whole cluster agrees on: brokers, topics, configuration, features, quotas. Immutable; a new one is
+/// folded from the old one and records. Every node holds one and answers from it.
+public final class MetadataImage {
+    public static final MetadataImage EMPTY = new MetadataImage(new MetadataDelta());
+
+    private final NavigableMap<Integer, BrokerImage> brokers;
+    private final NavigableMap<String, TopicImage> topics;
+    private final Map<Uuid, String> topicNames;
+    private final Map<ConfigResource, NavigableMap<String, String>> configs;
+    private final NavigableMap<String, Short> features;
+    private final ClientQuotasImage quotas;
+    private final long nextProducerId;
+    private final SecurityImage security;
+    private final ControllerRegistrations kept;
+    private final List<TopicImage> deletedTieredTopics;
+
+    MetadataImage(MetadataDelta fold) {
+        this.brokers = Collections.unmodifiableNavigableMap(fold.brokers);
+        this.topics = Collections.unmodifiableNavigableMap(fold.topics());
+        this.topicNames = Collections.unmodifiableMap(fold.topicNames);
+        this.configs = Collections.unmodifiableMap(fold.configs);
+        this.features = Collections.unmodifiableNavigableMap(fold.features);
+        this.quotas = fold.quotas();
+        this.nextProducerId = fold.nextProducerId;
+        this.security = fold.security();
+        this.kept = fold.kept;
+        this.deletedTieredTopics = fold.deletedTieredTopics();
+    }
+
+    /// The image after one more record.
+    public MetadataImage apply(MetadataRecord record) {
+        return apply(List.of(record));
+    }
+
+    /// The image after these records. Folding many at once is much cheaper than one by one.
+    public MetadataImage apply(List<MetadataRecord> records) {
+        if (records.isEmpty()) {
+            return this;
+        }
+        var fold = new MetadataDelta(this);
+        records.forEach(record -> fold.apply(record.message()));
+        return new MetadataImage(fold);
+    }
+
+    /// Registered brokers by id.
+    public NavigableMap<Integer, BrokerImage> brokers() {
+        return brokers;
+    }
+
+    /// Brokers that may hold new replicas and lead.
+    public List<BrokerImage> activeBrokers() {
+        return brokers.values().stream().filter(BrokerImage::isActive).toList();
+    }
+
+    /// All topics, sorted by name.
+    public Collection<TopicImage> topics() {
+        return topics.values();
+    }
+
+    /// The topics that `other` does not have, or has in another state, sorted by name. From one image to the next
+    /// nearly all topics stay the same objects; so this is much cheaper than to compare them.
+    @SuppressWarnings("ReferenceEquality")
+    public List<TopicImage> topicsNotIn(MetadataImage other) {
+        var found = new ArrayList<TopicImage>();
+        Iterator<TopicImage> others = other.topics.values().iterator();
+        @Nullable TopicImage next = others.hasNext() ? others.next() : null;
+        for (TopicImage topic : topics.values()) {
+            while (next != null && next != topic && next.name().compareTo(topic.name()) < 0) {
+                next = others.hasNext() ? others.next() : null;
+            }
+            if (next == topic) {
+                next = others.hasNext() ? others.next() : null;
+            } else {
+                found.add(topic);
+            }
+        }
+        return found;
+    }
+
+    public Optional<TopicImage> topic(String name) {
+        return Optional.ofNullable(topics.get(name));
+    }
+
+    public Optional<TopicImage> topic(Uuid id) {
+        return Optional.ofNullable(topicNames.get(id)).map(topics::get);
+    }
+
+    /// The topics that are tiered, or were until that was switched off.
+    public List<TopicImage> tieredTopics() {
+        return topics().stream()
+                .filter(topic -> TopicImage.usesStore(config(ConfigResource.topic(topic.name()))))
+                .toList();
+    }
+
+    /// The latest [#tieredTopics] whose deletion was folded, without partitions. They are not part of the state: a
+    /// snapshot and [#equals] leave them out.
+    public List<TopicImage> deletedTieredTopics() {
+        return deletedTieredTopics;
+    }
+
+    /// The replicas that cannot be reached: their broker is gone or fenced, or the disk under them failed.
+    public List<Integer> offlineReplicas(PartitionImage partition) {
+        return partition.replicas().stream()
+                .filter(broker -> isFenced(broker) || partition.isLost(broker))
+                .toList();
+    }
+
+    /// Whether a broker runs and can reach its replica.
+    public boolean mayLead(PartitionImage partition, int broker) {
+        var registered = brokers.get(broker);
+        return registered != null && registered.isActive() && !partition.isLost(broker);
+    }
+
+    private boolean isFenced(int broker) {
+        var registered = brokers.get(broker);
+        return registered == null || registered.fenced();
+    }
+
+    /// What was set for this resource, by key; empty when nothing was.
+    public NavigableMap<String, String> config(ConfigResource resource) {
+        return configs.getOrDefault(resource, Collections.emptyNavigableMap());
+    }
+
+    /// Everything that was set.
+    public Map<ConfigResource, NavigableMap<String, String>> configs() {
+        return configs;
+    }
+
+    /// Finalized feature levels.
+    public NavigableMap<String, Short> features() {
+        return features;
+    }
+
+    /// The levels that all brokers can run.
+    public NavigableMap<String, BrokerImage.SupportedLevels> supportedFeatures() {
+        return Features.supportedByAll(this);
+    }
+
+    /// Quotas of clients and addresses.
+    public ClientQuotasImage quotas() {
+        return quotas;
+    }
+
+    /// ACLs, credentials and delegation tokens.
+    public SecurityImage security() {
+        return security;
+    }
+
+    /// First producer id that no broker has been given.
+    public long nextProducerId() {
+        return nextProducerId;
+    }
+
+    /// What Apache Kafka has written and nothing here acts on.
+    ControllerRegistrations kept() {
+        return kept;
+    }
+
+    NavigableMap<String, TopicImage> topicsByName() {
+        return topics;
+    }
+
+    Map<Uuid, String> topicNames() {
+        return topicNames;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof MetadataImage image
+                && brokers.equals(image.brokers)
+                && topics.equals(image.topics)
+                && configs.equals(image.configs)
+                && features.equals(image.features)
+                && quotas.equals(image.quotas)
+                && nextProducerId == image.nextProducerId
+                && security.equals(image.security)
+                && kept.equals(image.kept);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(brokers, topics, configs, features, quotas, nextProducerId, security, kept);
+    }
+
+    @Override
+    public String toString() {
+        return "MetadataImage[brokers=%s, topics=%s, configs=%s, features=%s, quotas=%s, nextProducerId=%s, %s, %s]"
+                .formatted(brokers, topics, configs, features, quotas, nextProducerId, security, kept);
+    }
+}

@@ -1,0 +1,43 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.protocol.metadata.BrokerRegistrationChangeRecord;
+import io.highwater.broker.protocol.metadata.PartitionChangeRecord;
+import io.highwater.broker.protocol.metadata.PartitionRecord;
+import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
+import io.highwater.broker.protocol.wire.ApiMessage;
+
+/// One record of the metadata log.
+///
+/// @param message what was decided
+/// @param version version in which it is written
+public record MetadataRecord(ApiMessage message, short version) {
+    /// Most partitions that one request may create, and most settings that it may change: one decision is one batch in
+    /// the metadata log. Apache Kafka has the same limit.
+    public static final int MAX_PER_BATCH = 10_000;
+
+    /// A kind of record that has one version only.
+    public static MetadataRecord of(ApiMessage message) {
+        return new MetadataRecord(message, (short) 0);
+    }
+
+    /// The same record as every program reads it that can run this level of `metadata.version`.
+    public MetadataRecord at(short metadataVersion) {
+        var hasEligible = metadataVersion >= Features.WITH_ELIGIBLE_REPLICAS;
+        var hasCordoned = metadataVersion >= Features.WITH_CORDONED_DIRECTORIES;
+        return switch (message) {
+            case PartitionRecord _, PartitionChangeRecord _ -> atMost(hasEligible ? 2 : 1);
+            case RegisterBrokerRecord _ -> atMost(hasCordoned ? 4 : 3);
+            case BrokerRegistrationChangeRecord _ -> atMost(hasCordoned ? 3 : 2);
+            default -> this;
+        };
+    }
+
+    private MetadataRecord atMost(int highest) {
+        return version <= highest ? this : new MetadataRecord(message, (short) highest);
+    }
+
+    /// The number of this kind of record.
+    public short apiKey() {
+        return message.apiKey();
+    }
+}

@@ -1,0 +1,146 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.metadata.PartitionChangeRecord;
+import io.highwater.broker.protocol.metadata.PartitionRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Where one partition is and which broker leads it.
+///
+/// @param partition      number within the topic
+/// @param replicas       brokers that hold it, the preferred leader first; while it moves, the old and the new ones
+/// @param isr            replicas that are in sync; never a fenced broker, and empty while no replica can lead
+/// @param elr            eligible leader replicas: not in sync, but they hold all that is committed (KIP-966)
+/// @param lastKnownElr   the last leader, while no in-sync and no eligible replica is left
+/// @param adding         replicas that a reassignment brings
+/// @param removing       replicas that go when the new ones are in sync
+/// @param directories    log directory of each replica, in the order of `replicas`; may be empty
+/// @param leader         broker that leads it, -1 for none
+/// @param leaderEpoch    counts the leaders
+/// @param partitionEpoch counts every change
+/// @param isRecovering   the leader comes from an unclean election: it may lack committed records
+public record PartitionImage(
+        int partition,
+        List<Integer> replicas,
+        List<Integer> isr,
+        List<Integer> elr,
+        List<Integer> lastKnownElr,
+        List<Integer> adding,
+        List<Integer> removing,
+        List<Uuid> directories,
+        int leader,
+        int leaderEpoch,
+        int partitionEpoch,
+        boolean isRecovering) {
+    public static final int NO_LEADER = -1;
+
+    /// In the directories: the disk under this replica failed.
+    public static final Uuid LOST_DIRECTORY = new Uuid(0, 1);
+
+    /// In a record: the leader was elected uncleanly.
+    public static final byte RECOVERING = 1;
+
+    /// In a record: the leader has everything that was committed.
+    public static final byte RECOVERED = 0;
+
+    /// In a change record: the leader stays.
+    public static final int SAME_LEADER = -2;
+
+    public PartitionImage {
+        replicas = List.copyOf(replicas);
+        isr = List.copyOf(isr);
+        elr = List.copyOf(elr);
+        lastKnownElr = List.copyOf(lastKnownElr);
+        adding = List.copyOf(adding);
+        removing = List.copyOf(removing);
+        directories = List.copyOf(directories);
+    }
+
+    static PartitionImage of(PartitionRecord record) {
+        return new PartitionImage(
+                record.partitionId(),
+                record.replicas(),
+                record.isr(),
+                changed(record.eligibleLeaderReplicas(), List.of()),
+                changed(record.lastKnownElr(), List.of()),
+                record.addingReplicas(),
+                record.removingReplicas(),
+                record.directories(),
+                record.leader(),
+                record.leaderEpoch(),
+                record.partitionEpoch(),
+                record.leaderRecoveryState() == RECOVERING);
+    }
+
+    /// The record that [#of] reads as this.
+    public PartitionRecord record(Uuid topicId) {
+        var record = new PartitionRecord()
+                .topicId(topicId)
+                .partitionId(partition)
+                .replicas(replicas)
+                .isr(isr)
+                .addingReplicas(adding)
+                .removingReplicas(removing)
+                .directories(directories)
+                .leader(leader)
+                .leaderEpoch(leaderEpoch)
+                .partitionEpoch(partitionEpoch)
+                .leaderRecoveryState(isRecovering ? RECOVERING : RECOVERED);
+        return record.eligibleLeaderReplicas(elr.isEmpty() ? null : elr)
+                .lastKnownElr(lastKnownElr.isEmpty() ? null : lastKnownElr);
+    }
+
+    /// Naming a leader, even the same one, begins a new leader epoch; every change begins a new partition epoch.
+    public PartitionImage with(PartitionChangeRecord change) {
+        var sameLeader = change.leader() == SAME_LEADER;
+        return new PartitionImage(
+                partition,
+                changed(change.replicas(), replicas),
+                changed(change.isr(), isr),
+                changed(change.eligibleLeaderReplicas(), elr),
+                changed(change.lastKnownElr(), lastKnownElr),
+                changed(change.addingReplicas(), adding),
+                changed(change.removingReplicas(), removing),
+                changed(change.directories(), directories),
+                sameLeader ? leader : change.leader(),
+                sameLeader ? leaderEpoch : leaderEpoch + 1,
+                partitionEpoch + 1,
+                change.leaderRecoveryState() < 0 ? isRecovering : change.leaderRecoveryState() == RECOVERING);
+    }
+
+    private static <T> List<T> changed(@Nullable List<T> now, List<T> before) {
+        return now == null ? before : now;
+    }
+
+    /// Whether it has a leader.
+    public boolean hasLeader() {
+        return leader != NO_LEADER;
+    }
+
+    /// Whether the disk under a replica failed.
+    public boolean isLost(int broker) {
+        var index = replicas.indexOf(broker);
+        return index >= 0
+                && index < directories.size()
+                && directories.get(index).equals(LOST_DIRECTORY);
+    }
+
+    /// Whether it is on its way to other brokers.
+    public boolean isMoving() {
+        return !adding.isEmpty() || !removing.isEmpty();
+    }
+
+    /// The replicas that may lead without an unclean election. Without them the partition is lost.
+    public List<Integer> candidates() {
+        if (!isr.isEmpty()) {
+            return isr;
+        }
+        return elr.isEmpty() ? lastKnownElr : elr;
+    }
+
+    /// The replicas without those that only a reassignment under way brings.
+    public List<Integer> settledReplicas() {
+        return replicas.stream().filter(broker -> !adding.contains(broker)).toList();
+    }
+}

@@ -1,0 +1,26 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.settings.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// One topic.
+///
+/// @param partitions in order; a partition's number is its index
+public record TopicImage(String name, Uuid id, List<PartitionImage> partitions) {
+    public TopicImage {
+        partitions = List.copyOf(partitions);
+    }
+
+    /// The partition with this number.
+    public Optional<PartitionImage> partition(int number) {
+        return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
+    }
+
+    /// Whether a topic with these settings of its own is tiered, or was until that was switched off.
+    static boolean usesStore(Map<String, String> topic) {
+        return Settings.REMOTE_STORAGE.in(topic) || Settings.REMOTE_DELETE_ON_DISABLE.in(topic);
+    }
+}

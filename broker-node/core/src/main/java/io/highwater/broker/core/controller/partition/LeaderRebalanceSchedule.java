@@ -1,0 +1,98 @@
+package io.highwater.broker.core.controller.partition;
+
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/// When leaderships go back to preferred replicas: in a round after each interval and, if the schedule is *prompt*,
+/// soon after a broker is in sync again. Time is an argument, in milliseconds of a clock that only goes forward.
+///
+/// Each change of a leader holds up clients. So a broker that fails again within an interval of getting its
+/// leaderships back waits twice as long as the last time, up to the next round.
+public final class LeaderRebalanceSchedule {
+    /// Long enough for the replicas of one broker to come back together.
+    public static final long FIRST_WAIT_MS = 2_000;
+
+    private final long intervalMs;
+    private final boolean isPrompt;
+
+    /// By broker that is in sync where it should lead.
+    private final Map<Integer, Long> dueMs = new HashMap<>();
+
+    private final Map<Integer, Return> lastReturns = new HashMap<>();
+    private MetadataImage seen = MetadataImage.EMPTY;
+    private long nextRoundMs = Long.MAX_VALUE;
+
+    /// A broker got leaderships back.
+    ///
+    /// @param waitMs         how long it had to wait for them
+    /// @param hasFailedSince whether it was out of service afterwards
+    private record Return(long atMs, long waitMs, boolean hasFailedSince) {}
+
+    /// @param intervalMs between two rounds, 0 for never
+    public LeaderRebalanceSchedule(long intervalMs, boolean isPrompt) {
+        this.intervalMs = intervalMs;
+        this.isPrompt = isPrompt && intervalMs > 0;
+    }
+
+    /// Forgets everything; the first round is one interval from now.
+    public void begin(long nowMs) {
+        dueMs.clear();
+        lastReturns.clear();
+        seen = MetadataImage.EMPTY;
+        nextRoundMs = intervalMs == 0 ? Long.MAX_VALUE : nowMs + intervalMs;
+    }
+
+    /// Notes which brokers could lead again, and which have failed.
+    @SuppressWarnings("ReferenceEquality")
+    public // every heartbeat looks, and most of them at the same image
+    void look(MetadataImage image, long nowMs) {
+        if (!isPrompt || image == seen) {
+            return;
+        }
+        seen = image;
+        lastReturns.replaceAll(
+                (broker, last) -> isActive(image, broker) ? last : new Return(last.atMs(), last.waitMs(), true));
+        Set<Integer> waiting = ReplicationControlManager.waitingToLead(image);
+        dueMs.keySet().retainAll(waiting);
+        waiting.forEach(broker -> dueMs.putIfAbsent(broker, nowMs + waitMs(broker, nowMs)));
+    }
+
+    private static boolean isActive(MetadataImage image, int broker) {
+        BrokerImage registered = image.brokers().get(broker);
+        return registered != null && registered.isActive();
+    }
+
+    private long waitMs(int broker, long nowMs) {
+        Return last = lastReturns.get(broker);
+        if (last == null || nowMs - last.atMs() >= intervalMs) {
+            return FIRST_WAIT_MS;
+        }
+        return last.hasFailedSince() ? Math.min(2 * last.waitMs(), intervalMs) : last.waitMs();
+    }
+
+    /// [Long#MAX_VALUE] for never.
+    public long nextDeadlineMs() {
+        return dueMs.values().stream().reduce(nextRoundMs, Math::min);
+    }
+
+    /// Takes out the brokers that get their leaderships back now: in a round, all.
+    public IntPredicate takeDue(long nowMs) {
+        boolean isRound = nowMs >= nextRoundMs;
+        if (isRound) {
+            nextRoundMs = nowMs + intervalMs;
+        }
+        var due = new HashMap<>(dueMs);
+        due.values().removeIf(atMs -> !isRound && atMs > nowMs);
+        for (int broker : due.keySet()) {
+            dueMs.remove(broker);
+            lastReturns.put(broker, new Return(nowMs, waitMs(broker, nowMs), false));
+        }
+        // If the elections come to nothing, the image stays the same and its brokers wait again.
+        seen = MetadataImage.EMPTY;
+        return broker -> isRound || due.containsKey(broker);
+    }
+}

@@ -1,0 +1,313 @@
+package io.highwater.broker.core.controller.partition;
+
+import io.highwater.broker.core.controller.config.ElectionConfig;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.metadata.PartitionChangeRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Changes one partition, and puts everything that follows into one record: a reassignment that is complete, the
+/// replicas that stay eligible to lead, the leader. Set what changes, then [#decide].
+///
+/// ```
+/// ISR ≥ min.insync.replicas          no other replica may lead
+/// ISR < min.insync.replicas          a replica that leaves stays eligible (ELR): nothing more is committed meanwhile
+/// ISR empty, ELR not                 the first eligible replica that runs leads, alone in sync
+/// both empty                         the best log leads when all are known, and may lack records: "recovering"
+/// ```
+///
+/// In a cluster that keeps no replica eligible, the last ones in sync stay in sync although they do not run, unless
+/// they may have lost records.
+///
+/// Source: KIP-455 (reassignment), KIP-704 (recovery state), KIP-966 (eligible leader replicas).
+final class PartitionChange {
+    private static final short VERSION = 2;
+
+    private final Uuid topicId;
+    private final PartitionImage before;
+    private final IntPredicate mayLead;
+    private final ElectionConfig rules;
+    private final Map<Integer, Uuid> newDirectories = new HashMap<>();
+
+    private Election election;
+    private Set<Integer> lossy = Set.of();
+    private Set<Integer> withoutDirectory = Set.of();
+    private Optional<Integer> bestLog = Optional.empty();
+    private boolean areAllLogsKnown;
+    private List<Integer> replicas;
+    private List<Integer> isr;
+    private List<Integer> elr;
+    private List<Integer> adding;
+    private List<Integer> removing;
+    private boolean isRecovering;
+
+    /// Which replicas may win.
+    enum Election {
+        /// The leader stays if it can; else the next replica that has everything.
+        ANY,
+        /// As [#ANY], but the first replica comes before the leader.
+        PREFERRED,
+        /// As [#ANY], and if no replica has all records, the best that runs.
+        UNCLEAN
+    }
+
+    /// @param isUnclean the winner may lack committed records
+    private record Winner(int broker, boolean isUnclean) {}
+
+    /// @param mayLead   whether a broker runs and can reach its replica
+    PartitionChange(Uuid topicId, PartitionImage before, IntPredicate mayLead, ElectionConfig rules) {
+        this.topicId = topicId;
+        this.before = before;
+        this.mayLead = mayLead;
+        this.rules = rules;
+        this.election = rules.uncleanElection() ? Election.UNCLEAN : Election.ANY;
+        this.replicas = before.replicas();
+        this.isr = before.isr();
+        this.elr = before.elr();
+        this.adding = before.adding();
+        this.removing = before.removing();
+        this.isRecovering = before.isRecovering();
+    }
+
+    /// The same leader in a new epoch.
+    static MetadataRecord renewal(Uuid topicId, PartitionImage partition) {
+        var record = new PartitionChangeRecord()
+                .topicId(topicId)
+                .partitionId(partition.partition())
+                .leader(partition.leader());
+        return new MetadataRecord(record, VERSION);
+    }
+
+    /// The same leader in a given epoch. A record of a change can only add 1, so this one replaces the partition.
+    static MetadataRecord renewal(Uuid topicId, PartitionImage partition, int leaderEpoch) {
+        var record = partition.record(topicId).leaderEpoch(leaderEpoch).partitionEpoch(partition.partitionEpoch() + 1);
+        return new MetadataRecord(record, VERSION);
+    }
+
+    PartitionChange election(Election wanted) {
+        election = wanted;
+        return this;
+    }
+
+    PartitionChange isr(List<Integer> wanted) {
+        isr = wanted;
+        return this;
+    }
+
+    /// These brokers are no longer in sync.
+    PartitionChange leave(Collection<Integer> brokers) {
+        isr = without(isr, brokers);
+        return this;
+    }
+
+    /// These brokers may have lost the end of their logs: they are neither in sync nor eligible.
+    PartitionChange lost(Set<Integer> brokers) {
+        lossy = brokers;
+        return leave(brokers);
+    }
+
+    /// These brokers may have nothing left of their logs, so they do not count as the last leader either.
+    PartitionChange withoutDirectory(Set<Integer> brokers) {
+        withoutDirectory = brokers;
+        return this;
+    }
+
+    /// The replica to elect when none is known to have all committed records.
+    ///
+    /// @param isBestOfAll false while some logs are unknown
+    PartitionChange bestLog(int broker, boolean isBestOfAll) {
+        bestLog = Optional.of(broker);
+        areAllLogsKnown = isBestOfAll;
+        return this;
+    }
+
+    /// The leader has everything that was committed, or has reported what was lost.
+    PartitionChange recovered() {
+        isRecovering = false;
+        return this;
+    }
+
+    /// Where the replica of a broker lies now.
+    PartitionChange directory(int broker, Uuid directory) {
+        newDirectories.put(broker, directory);
+        return this;
+    }
+
+    /// Other replicas; those that go stay until the new ones are in sync.
+    ///
+    /// @param nowAdding   the part of `wanted` that has yet to copy the log
+    /// @param nowRemoving the part of `wanted` that goes then
+    /// @param directories log directories of new replicas
+    PartitionChange replicas(
+            List<Integer> wanted, List<Integer> nowAdding, List<Integer> nowRemoving, Map<Integer, Uuid> directories) {
+        replicas = wanted;
+        adding = nowAdding;
+        removing = nowRemoving;
+        newDirectories.putAll(directories);
+        return this;
+    }
+
+    /// The record; empty when everything stays as it is.
+    Optional<MetadataRecord> decide() {
+        completeReassignment();
+        if (rules.keepsEligible()) {
+            updateEligible();
+        } else {
+            elr = List.of();
+        }
+        var winner = elect();
+        if (winner.isUnclean()) {
+            isr = List.of(winner.broker());
+            elr = List.of();
+            isRecovering = true;
+        } else if (winner.broker() != PartitionImage.NO_LEADER && !isr.contains(winner.broker())) {
+            isr = List.of(winner.broker());
+            elr = without(elr, isr);
+        }
+        if (isr.isEmpty() && !rules.keepsEligible()) {
+            isr = without(before.candidates(), lossy);
+        }
+        var record = record(winner.broker());
+        return record.equals(unchanged()) ? Optional.empty() : Optional.of(new MetadataRecord(record, VERSION));
+    }
+
+    /// As [#decide], but when everything stays as it is a new partition epoch begins all the same.
+    MetadataRecord decideAnew() {
+        return decide().orElseGet(() -> new MetadataRecord(unchanged(), VERSION));
+    }
+
+    /// Complete when all added replicas are in sync, and at least one stays. With fewer replicas than before all that
+    /// stay must be in sync: otherwise the last copies could be those that go.
+    private void completeReassignment() {
+        var isMoving = !adding.isEmpty() || !removing.isEmpty();
+        var staying = without(replicas, removing);
+        var inSync = without(isr, removing);
+        var awaited = adding.size() < removing.size() ? staying : adding;
+        if (isMoving && !inSync.isEmpty() && inSync.containsAll(awaited)) {
+            isr = inSync;
+            replicas = staying;
+            adding = List.of();
+            removing = List.of();
+        }
+    }
+
+    private void updateEligible() {
+        if (isr.size() >= Math.min(rules.minInSync(), replicas.size())) {
+            elr = List.of();
+            return;
+        }
+        var eligible = new TreeSet<>(elr);
+        eligible.addAll(before.isr());
+        eligible.removeAll(isr);
+        eligible.removeAll(lossy);
+        eligible.retainAll(replicas);
+        elr = List.copyOf(eligible);
+    }
+
+    // ---- elections
+
+    private Winner elect() {
+        var candidates = new ArrayList<Integer>();
+        if (election == Election.PREFERRED) {
+            candidates.add(replicas.getFirst());
+        }
+        candidates.add(before.leader());
+        candidates.addAll(replicas);
+        return candidates.stream()
+                .filter(this::hasEverythingAndRuns)
+                .findFirst()
+                .map(broker -> new Winner(broker, false))
+                .or(() -> bestReplica().map(broker -> new Winner(broker, true)))
+                .or(() -> anyReplica().map(broker -> new Winner(broker, true)))
+                .orElse(new Winner(PartitionImage.NO_LEADER, false));
+    }
+
+    private boolean hasEverythingAndRuns(int broker) {
+        var hasEverything = isr.contains(broker) || (isr.isEmpty() && elr.contains(broker));
+        return hasEverything && mayLead.test(broker);
+    }
+
+    private Optional<Integer> bestReplica() {
+        var isDue = election == Election.UNCLEAN || (isr.isEmpty() && elr.isEmpty() && areAllLogsKnown);
+        return bestLog.filter(broker -> isDue && replicas.contains(broker) && mayLead.test(broker));
+    }
+
+    private Optional<Integer> anyReplica() {
+        return election == Election.UNCLEAN
+                ? replicas.stream().filter(mayLead::test).findFirst()
+                : Optional.empty();
+    }
+
+    // ---- the record
+
+    private PartitionChangeRecord unchanged() {
+        return new PartitionChangeRecord().topicId(topicId).partitionId(before.partition());
+    }
+
+    private PartitionChangeRecord record(int leader) {
+        // A replica that is gone must not be able to write as a leader of this epoch, nor fetch as its follower.
+        var replicasLeft = !replicas.containsAll(before.replicas());
+        var record = unchanged()
+                .leader(leader == before.leader() && !replicasLeft ? PartitionImage.SAME_LEADER : leader)
+                .isr(changed(isr, before.isr()))
+                .eligibleLeaderReplicas(changed(elr, before.elr()))
+                .lastKnownElr(changed(lastKnown(leader), before.lastKnownElr()))
+                .replicas(changed(replicas, before.replicas()))
+                .addingReplicas(changed(adding, before.adding()))
+                .removingReplicas(changed(removing, before.removing()))
+                .directories(changed(directories(), before.directories()));
+        if (isRecovering != before.isRecovering()) {
+            record.leaderRecoveryState(isRecovering ? PartitionImage.RECOVERING : PartitionImage.RECOVERED);
+        }
+        return record;
+    }
+
+    private static <T> @Nullable List<T> changed(List<T> now, List<T> before) {
+        return now.equals(before) ? null : now;
+    }
+
+    private List<Integer> lastKnown(int leader) {
+        if (leader != PartitionImage.NO_LEADER || !rules.keepsEligible()) {
+            return List.of();
+        }
+        // If the last leader is no replica any more, another replica that could have led takes its place.
+        var last = new ArrayList<Integer>();
+        last.add(before.leader());
+        last.addAll(before.lastKnownElr());
+        last.addAll(before.candidates());
+        return without(last, withoutDirectory).stream()
+                .filter(replicas::contains)
+                .limit(1)
+                .toList();
+    }
+
+    private List<Uuid> directories() {
+        if (before.directories().size() != before.replicas().size()) {
+            return before.directories();
+        }
+        return replicas.stream().map(this::directory).toList();
+    }
+
+    private Uuid directory(int broker) {
+        var known = newDirectories.get(broker);
+        if (known != null) {
+            return known;
+        }
+        var index = before.replicas().indexOf(broker);
+        return index < 0 ? Uuid.ZERO : before.directories().get(index);
+    }
+
+    private static List<Integer> without(List<Integer> brokers, Collection<Integer> gone) {
+        return brokers.stream().filter(broker -> !gone.contains(broker)).toList();
+    }
+}

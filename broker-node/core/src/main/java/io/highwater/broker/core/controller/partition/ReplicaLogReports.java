@@ -1,0 +1,119 @@
+package io.highwater.broker.core.controller.partition;
+
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest.LeaderlessLog;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What brokers report about their logs of partitions without a leader, and which of these logs is the best.
+/// Heartbeats repeat the reports, so none of this is in the metadata.
+///
+/// Source: KIP-966 (unclean recovery).
+final class ReplicaLogReports {
+    private static final Comparator<LeaderlessLog> BY_EPOCH_AND_LENGTH =
+            Comparator.comparingInt(ReplicaLogReports::lastEpoch).thenComparingLong(LeaderlessLog::endOffset);
+
+    private final Map<Integer, Map<Key, LeaderlessLog>> byBroker = new HashMap<>();
+
+    /// A report holds only for the process that made it.
+    private record Key(long brokerEpoch, Uuid topicId, int partition) {}
+
+    void heard(MetadataImage image, BrokerHeartbeatRequest request) {
+        if (request.leaderlessLogs().isEmpty()) {
+            byBroker.remove(request.brokerId());
+        }
+        for (var log : request.leaderlessLogs()) {
+            if (image.topic(log.topicId())
+                    .flatMap(topic -> topic.partition(log.partition()))
+                    .isPresent()) {
+                byBroker.computeIfAbsent(request.brokerId(), _ -> new HashMap<>())
+                        .put(new Key(request.brokerEpoch(), log.topicId(), log.partition()), log);
+            }
+        }
+    }
+
+    /// The replicas that may have a better log than those that could lead now. One that was out of sync counts, too:
+    /// the others may have lost more than it has missed. An unregistered broker will not come back.
+    /// One of an earlier release cannot report, and is waited for only if there is no last leader to rely on.
+    List<Integer> awaited(MetadataImage image, Uuid topicId, PartitionImage partition) {
+        var known = reports(image, topicId, partition);
+        var excused = partition.lastKnownElr().isEmpty() ? List.of() : ofEarlierReleases(image, partition);
+        return partition.replicas().stream()
+                .filter(broker -> image.brokers().containsKey(broker))
+                .filter(broker -> !known.containsKey(broker) && !excused.contains(broker))
+                .toList();
+    }
+
+    /// Among the replicas that could lead now; of equal logs the first replica's. A log that its broker cannot report
+    /// is taken for the best if it is the last leader's, and otherwise for better than an empty one.
+    Optional<Integer> best(MetadataImage image, Uuid topicId, PartitionImage partition) {
+        var unknown = ofEarlierReleases(image, partition);
+        return unknown.stream()
+                .filter(partition.lastKnownElr()::contains)
+                .findFirst()
+                .or(() -> bestOf(reports(image, topicId, partition), partition)
+                        .filter(best -> best.getValue().endOffset() > 0 || unknown.isEmpty())
+                        .map(Map.Entry::getKey))
+                .or(() -> unknown.stream().findFirst());
+    }
+
+    /// The replicas that could lead now, but will never report.
+    private static List<Integer> ofEarlierReleases(MetadataImage image, PartitionImage partition) {
+        return partition.replicas().stream()
+                .filter(replica -> image.mayLead(partition, replica))
+                .map(image.brokers()::get)
+                .filter(broker -> !broker.features().containsKey(Features.LOG_REPORTS))
+                .map(BrokerImage::id)
+                .toList();
+    }
+
+    private Map<Integer, LeaderlessLog> reports(MetadataImage image, Uuid topicId, PartitionImage partition) {
+        var known = new LinkedHashMap<Integer, LeaderlessLog>();
+        for (int replica : partition.replicas()) {
+            Optional.ofNullable(image.brokers().get(replica))
+                    .filter(_ -> image.mayLead(partition, replica))
+                    .map(broker -> new Key(broker.epoch(), topicId, partition.partition()))
+                    .map(byBroker.getOrDefault(replica, Map.of())::get)
+                    .filter(log -> log.currentLeaderEpoch() == partition.leaderEpoch())
+                    .ifPresent(log -> known.put(replica, log));
+        }
+        return known;
+    }
+
+    /// The highest epoch wins, and then the length, unless a high watermark proves that wrong.
+    private static Optional<Map.Entry<Integer, LeaderlessLog>> bestOf(
+            Map<Integer, LeaderlessLog> logs, PartitionImage partition) {
+        return logs.entrySet().stream()
+                .filter(one -> logs.values().stream().noneMatch(log -> outdates(log, one.getValue(), partition)))
+                .max(Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH));
+    }
+
+    /// Whether a log is better than another one in spite of a lower epoch. One whose records have all expired has none.
+    /// And a leader can commit records of an old epoch without writing any, while a deposed one has
+    /// uncommitted records of a later epoch at the same offsets.
+    private static boolean outdates(LeaderlessLog log, LeaderlessLog other, PartitionImage partition) {
+        if (log.epochs().isEmpty()) {
+            return log.endOffset() > other.endOffset();
+        }
+        return lastEpoch(other) < partition.leaderEpoch() - 1
+                && other.epochs().stream()
+                        .filter(later -> later.epoch() > lastEpoch(log))
+                        .findFirst()
+                        .filter(fork ->
+                                fork.startOffset() >= other.highWatermark() && fork.startOffset() < log.highWatermark())
+                        .isPresent();
+    }
+
+    private static int lastEpoch(LeaderlessLog log) {
+        return log.epochs().isEmpty() ? -1 : log.epochs().getLast().epoch();
+    }
+}

@@ -1,0 +1,260 @@
+package io.highwater.broker.core.controller.partition;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
+import io.highwater.broker.core.controller.config.ElectionConfig;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.core.controller.partition.PartitionChange.Election;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest.LeaderlessLog;
+import io.highwater.broker.protocol.message.BrokerHeartbeatRequest.UsedEpoch;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/// What brokers that come and go mean for all partitions: the leaders and the in-sync replicas. Every method looks at
+/// an image in which the broker has its new state already.
+public final class ReplicationControlManager {
+    private final Map<String, String> staticConfig;
+    private final ReplicaLogReports logs = new ReplicaLogReports();
+
+    /// @param staticConfig what the node's own configuration sets for topics
+    public ReplicationControlManager(Map<String, String> staticConfig) {
+        this.staticConfig = staticConfig;
+    }
+
+    /// A change of one partition by the rules of its topic.
+    PartitionChange change(MetadataImage image, TopicImage topic, PartitionImage partition) {
+        return change(image, topic, partition, ElectionConfig.of(image, topic.name(), staticConfig));
+    }
+
+    private PartitionChange change(
+            MetadataImage image, TopicImage topic, PartitionImage partition, ElectionConfig rules) {
+        var change = new PartitionChange(topic.id(), partition, broker -> image.mayLead(partition, broker), rules);
+        if (!partition.hasLeader()) {
+            logs.best(image, topic.id(), partition)
+                    .ifPresent(best -> change.bestLog(
+                            best, logs.awaited(image, topic.id(), partition).isEmpty()));
+        }
+        return change;
+    }
+
+    /// These brokers can no longer be used: others lead, and no leader waits for them.
+    public List<MetadataRecord> leave(MetadataImage image, Collection<Integer> brokers) {
+        return changes(
+                image,
+                partition -> brokers.stream().anyMatch(broker -> concerns(partition, broker)),
+                (_, change) -> change.leave(brokers));
+    }
+
+    /// A broker came back from a stop that may have cost it the end of its logs. The only replica cannot
+    /// be behind another one.
+    public List<MetadataRecord> leaveUncleanly(MetadataImage image, int broker, boolean hasAllDirectories) {
+        return changes(image, partition -> partition.replicas().contains(broker), (partition, change) -> {
+            if (partition.replicas().size() > 1) {
+                change.lost(Set.of(broker)).withoutDirectory(hasAllDirectories ? Set.of() : Set.of(broker));
+            } else {
+                change.leave(Set.of(broker));
+            }
+        });
+    }
+
+    /// A new process of the broker has all that the last one had, and is in service at once. It goes on leading the
+    /// same partitions: in the same epoch where it is the only replica, because no other log can differ; else in a
+    /// new epoch. As a follower it must catch up again.
+    public List<MetadataRecord> takeOver(MetadataImage image, int broker) {
+        var records = changes(
+                image,
+                partition -> partition.leader() != broker && partition.isr().contains(broker),
+                (_, change) -> change.leave(Set.of(broker)));
+        records.addAll(directoriesAreBack(image.apply(records), broker));
+        records.addAll(fill(image.apply(records)));
+        for (var topic : image.topics()) {
+            for (var partition : topic.partitions()) {
+                if (partition.leader() == broker && partition.replicas().size() > 1) {
+                    records.add(PartitionChange.renewal(topic.id(), partition));
+                }
+            }
+        }
+        return records;
+    }
+
+    private static boolean concerns(PartitionImage partition, int broker) {
+        return partition.leader() == broker || partition.isr().contains(broker);
+    }
+
+    /// A possible leader may have come: elects leaders for partitions without one.
+    public List<MetadataRecord> fill(MetadataImage image) {
+        return changes(image, partition -> !partition.hasLeader(), (_, _) -> {});
+    }
+
+    /// The rules of topics changed: eligible replicas may not be eligible any more, and others may lead now.
+    public List<MetadataRecord> review(MetadataImage image, Predicate<TopicImage> topics) {
+        var records = new ArrayList<MetadataRecord>();
+        image.topics().stream()
+                .filter(topics)
+                .forEach(topic -> addChanges(image, topic, _ -> true, (_, _) -> {}, records));
+        return records;
+    }
+
+    /// Gives leaderships back to preferred replicas that can take them.
+    ///
+    /// @param brokers those that get theirs
+    /// @param limit   most leaderships that move
+    public List<MetadataRecord> balance(MetadataImage image, IntPredicate brokers, int limit) {
+        var changes = changes(
+                image,
+                partition -> couldGoBack(partition)
+                        && brokers.test(partition.replicas().getFirst()),
+                (_, change) -> change.election(Election.PREFERRED));
+        return changes.subList(0, Math.min(limit, changes.size()));
+    }
+
+    /// The brokers that [#balance] would give something to.
+    static Set<Integer> waitingToLead(MetadataImage image) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(ReplicationControlManager::couldGoBack)
+                .map(partition -> partition.replicas().getFirst())
+                .collect(toSet());
+    }
+
+    private static boolean couldGoBack(PartitionImage partition) {
+        int preferred = partition.replicas().getFirst();
+        return partition.hasLeader()
+                && partition.leader() != preferred
+                && partition.isr().contains(preferred);
+    }
+
+    /// Whether a broker leads anything.
+    public static boolean leadsAny(MetadataImage image, int broker) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leader() == broker);
+    }
+
+    // ---- what brokers say about their logs
+
+    /// What follows from the heartbeat of a registered process: elections that waited for its logs, and the epochs that
+    /// it needs.
+    public List<MetadataRecord> reported(MetadataImage image, BrokerHeartbeatRequest request) {
+        logs.heard(image, request);
+        var records = electAmong(image, request.leaderlessLogs());
+        request.usedEpochs()
+                .forEach(used -> raiseEpoch(image, request.brokerId(), used).ifPresent(records::add));
+        return records;
+    }
+
+    private List<MetadataRecord> electAmong(MetadataImage image, List<LeaderlessLog> reports) {
+        var records = new ArrayList<MetadataRecord>();
+        var byTopic = reports.stream()
+                .collect(groupingBy(LeaderlessLog::topicId, mapping(LeaderlessLog::partition, toSet())));
+        byTopic.forEach((id, numbers) -> {
+            Predicate<PartitionImage> waits =
+                    partition -> !partition.hasLeader() && numbers.contains(partition.partition());
+            image.topic(id).ifPresent(topic -> addChanges(image, topic, waits, (_, _) -> {}, records));
+        });
+        return records;
+    }
+
+    /// Only for the present leader: a deposed one finds a later epoch in the store, too.
+    private static Optional<MetadataRecord> raiseEpoch(MetadataImage image, int broker, UsedEpoch used) {
+        return image.topic(used.topicId())
+                .flatMap(topic -> topic.partition(used.partition()))
+                .filter(now -> now.leader() == broker && now.leaderEpoch() == used.currentLeaderEpoch())
+                .filter(now -> used.highestEpoch() >= now.leaderEpoch() && used.highestEpoch() < Integer.MAX_VALUE)
+                .map(now -> PartitionChange.renewal(used.topicId(), now, used.highestEpoch() + 1));
+    }
+
+    public List<ElectionWait> waits(MetadataImage image) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> !partition.hasLeader()
+                                && partition.replicas().stream().anyMatch(broker -> image.mayLead(partition, broker)))
+                        .map(partition -> waitOf(image, topic, partition)))
+                .toList();
+    }
+
+    private ElectionWait waitOf(MetadataImage image, TopicImage topic, PartitionImage partition) {
+        var id = new TopicPartition(topic.name(), partition.partition());
+        return partition.isr().isEmpty() && partition.elr().isEmpty()
+                ? new ElectionWait(id, logs.awaited(image, topic.id(), partition), true)
+                : new ElectionWait(id, partition.candidates(), false);
+    }
+
+    // ---- disks
+
+    /// The disk under these replicas of a broker failed: others lead. If no other replica can, this one stays
+    /// eligible for the time when its disk is back.
+    public List<MetadataRecord> loseDirectories(MetadataImage image, int broker, Set<TopicPartition> lost) {
+        var records = new ArrayList<MetadataRecord>();
+        for (var id : lost) {
+            var topic = image.topic(id.topic());
+            var partition = topic.flatMap(found -> found.partition(id.partition()));
+            if (topic.isPresent()
+                    && partition.isPresent()
+                    && partition.get().replicas().contains(broker)) {
+                var rules = ElectionConfig.of(image, id.topic(), staticConfig);
+                new PartitionChange(
+                                topic.get().id(),
+                                partition.get(),
+                                other -> other != broker && image.mayLead(partition.get(), other),
+                                rules)
+                        .directory(broker, PartitionImage.LOST_DIRECTORY)
+                        .leave(Set.of(broker))
+                        .decide()
+                        .ifPresent(records::add);
+            }
+        }
+        return records;
+    }
+
+    /// A new process of the broker looks for its replicas again.
+    public List<MetadataRecord> directoriesAreBack(MetadataImage image, int broker) {
+        return changes(
+                image,
+                partition -> partition.isLost(broker),
+                (_, change) -> change.directory(broker, ReplicaAssignments.directory(image, broker)));
+    }
+
+    // ---- all partitions
+
+    private List<MetadataRecord> changes(
+            MetadataImage image,
+            Predicate<PartitionImage> concerned,
+            BiConsumer<PartitionImage, PartitionChange> change) {
+        var records = new ArrayList<MetadataRecord>();
+        image.topics().forEach(topic -> addChanges(image, topic, concerned, change, records));
+        return records;
+    }
+
+    private void addChanges(
+            MetadataImage image,
+            TopicImage topic,
+            Predicate<PartitionImage> concerned,
+            BiConsumer<PartitionImage, PartitionChange> change,
+            List<MetadataRecord> into) {
+        var partitions = topic.partitions().stream().filter(concerned).toList();
+        if (partitions.isEmpty()) {
+            return;
+        }
+        var rules = ElectionConfig.of(image, topic.name(), staticConfig);
+        for (var partition : partitions) {
+            var changed = change(image, topic, partition, rules);
+            change.accept(partition, changed);
+            changed.decide().ifPresent(into::add);
+        }
+    }
+}

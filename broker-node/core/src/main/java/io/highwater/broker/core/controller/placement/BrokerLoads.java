@@ -1,0 +1,25 @@
+package io.highwater.broker.core.controller.placement;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// How many replicas each broker holds, and how many partitions it leads when all have their preferred leaders.
+final class BrokerLoads {
+    private final Map<Integer, Integer> replicas = new HashMap<>();
+    private final Map<Integer, Integer> leaderships = new HashMap<>();
+
+    /// Adds a partition; its preferred leader is the first.
+    void add(List<Integer> brokers) {
+        brokers.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
+        leaderships.merge(brokers.getFirst(), 1, Integer::sum);
+    }
+
+    int replicas(int broker) {
+        return replicas.getOrDefault(broker, 0);
+    }
+
+    int leaderships(int broker) {
+        return leaderships.getOrDefault(broker, 0);
+    }
+}

@@ -1,0 +1,29 @@
+package io.highwater.broker.core.controller.topic;
+
+import io.highwater.broker.core.controller.image.MetadataImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The names of topics by what they have in common with others: two that differ only in `.` and `_` have the same
+/// metrics, so they must not both exist. Looked through once for a request, however many topics it creates.
+final class TopicNameCollisions {
+    private final Map<String, String> byMetricName = new HashMap<>();
+
+    TopicNameCollisions(MetadataImage image) {
+        image.topics().forEach(topic -> add(topic.name()));
+    }
+
+    void add(String name) {
+        byMetricName.putIfAbsent(metricName(name), name);
+    }
+
+    /// The topic, of this or another name, that stands in the way of a new one.
+    Optional<String> like(String name) {
+        return Optional.ofNullable(byMetricName.get(metricName(name)));
+    }
+
+    private static String metricName(String name) {
+        return name.replace('.', '_');
+    }
+}
