@@ -1,7 +1,7 @@
 package io.highwater.broker.simulation;
 
 import io.highwater.broker.core.tier.Manifest;
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.netty.buffer.Unpooled;
@@ -72,7 +72,7 @@ final class StoreWatch {
     }
 
     private void requireObjects(String folder) {
-        for (RemoteSegment segment :
+        for (RemoteLogSegmentMetadata segment :
                 manifests.getOrDefault(folder, Manifest.NONE).segments()) {
             String name = folder + SegmentNames.name(segment.baseOffset(), "-" + segment.revision());
             if (!keys.containsAll(List.of(name + ".log", name + ".chunks", name + ".prehistory"))) {

@@ -120,7 +120,7 @@ class MutationTest {
                         62),
                 new Mutation(
                         "KIP-848: a partition is given out before its owner has let go",
-                        CORE + "group/membership/Roster.java",
+                        CORE + "group/membership/MembershipState.java",
                         "return !holders.containsKey(unit);",
                         "return true;",
                         152),
@@ -132,7 +132,7 @@ class MutationTest {
                         0),
                 new Mutation(
                         "Raft: committed when the leader alone has it",
-                        CORE + "raft/Leadership.java",
+                        CORE + "raft/LeaderState.java",
                         "return falling.get(voters.majority() - 1);",
                         "return falling.getFirst();",
                         6));
@@ -188,7 +188,7 @@ class MutationTest {
                         218),
                 new Mutation(
                         "only the start offset of a share partition is stored",
-                        CORE + "share/Window.java",
+                        CORE + "share/InFlightWindow.java",
                         "return batches;",
                         "return List.of();",
                         8),

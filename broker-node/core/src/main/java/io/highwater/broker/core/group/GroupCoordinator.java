@@ -63,7 +63,7 @@ public final class GroupCoordinator {
     private final GroupSettings settings;
     private final Topics topics;
     private final Groups groups;
-    private final Outbox outbox;
+    private final EffectCollector effects;
     private final Timers timers;
     private final ClassicProtocol classic;
     private final ConsumerProtocol consumer;
@@ -115,15 +115,15 @@ public final class GroupCoordinator {
             RandomGenerator random,
             WallClock clock) {
         this.settings = settings;
-        this.outbox = new Outbox(clock);
-        this.timers = outbox.timers();
+        this.effects = new EffectCollector(clock);
+        this.timers = effects.timers();
         this.topics = topics;
-        this.groups = new Groups(memory, outbox, (group, nowMs) -> new ClassicGroup(group, outbox, nowMs));
-        this.classic = new ClassicProtocol(settings, random, groups, outbox);
-        this.consumer = new ConsumerProtocol(consumerSettings, topics, random, groups, outbox, classic);
-        this.share = new ShareProtocol(shareSettings, topics, groups, outbox);
-        this.commits = new OffsetCommits(settings, groups, outbox);
-        this.removals = new OffsetRemovals(settings, groups, outbox, topics);
+        this.groups = new Groups(memory, effects, (group, nowMs) -> new ClassicGroup(group, effects, nowMs));
+        this.classic = new ClassicProtocol(settings, random, groups, effects);
+        this.consumer = new ConsumerProtocol(consumerSettings, topics, random, groups, effects, classic);
+        this.share = new ShareProtocol(shareSettings, topics, groups, effects);
+        this.commits = new OffsetCommits(settings, groups, effects);
+        this.removals = new OffsetRemovals(settings, groups, effects, topics);
     }
 
     // ---- requests
@@ -324,7 +324,7 @@ public final class GroupCoordinator {
                 groups.find(groupId, ClassicGroup.class).ifPresent(group -> classic.onSyncDeadline(group, nowMs));
             case GroupTimer.OffsetExpiry() -> {
                 share.dropDeletedTopics();
-                removals.expire(outbox.timestampMs(nowMs));
+                removals.expire(effects.timestampMs(nowMs));
                 timers.schedule(OFFSET_EXPIRY, nowMs + settings.offsetsExpiryIntervalMs());
             }
         }
@@ -332,13 +332,13 @@ public final class GroupCoordinator {
 
     /// The append is durable.
     public List<GroupEffect> onAppended(long appendId, long nowMs) {
-        outbox.complete(appendId, ErrorCode.NONE, nowMs);
+        effects.complete(appendId, ErrorCode.NONE, nowMs);
         return effects();
     }
 
     /// The append did not happen; `error` says why, in the words of the log.
     public List<GroupEffect> onAppendFailed(long appendId, ErrorCode error, long nowMs) {
-        outbox.complete(appendId, error, nowMs);
+        effects.complete(appendId, error, nowMs);
         return effects();
     }
 
@@ -393,10 +393,10 @@ public final class GroupCoordinator {
             group.as(ClassicGroup.class).ifPresent(members -> classic.dismiss(members, ErrorCode.NOT_COORDINATOR));
             group.as(ShareGroup.class).ifPresent(ShareGroup::onResigned);
         }
-        outbox.failAll(ErrorCode.NOT_COORDINATOR, nowMs);
+        effects.failAll(ErrorCode.NOT_COORDINATOR, nowMs);
         groups.clear(ErrorCode.NOT_COORDINATOR, nowMs);
         timers.cancelAll();
-        outbox.forgetAppends();
+        effects.forgetAppends();
         return effects().stream()
                 .filter(effect -> effect instanceof GroupEffect.Reply || effect instanceof GroupEffect.CancelTimer)
                 .toList();
@@ -408,6 +408,6 @@ public final class GroupCoordinator {
 
     private List<GroupEffect> effects() {
         groups.settle();
-        return outbox.drain();
+        return effects.drain();
     }
 }

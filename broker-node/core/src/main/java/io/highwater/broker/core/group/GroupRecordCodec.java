@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group;
 
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupMemberMetadataKey;
@@ -94,7 +94,7 @@ public final class GroupRecordCodec {
     }
 
     /// An entry in the version that Apache Kafka writes.
-    static GroupRecord record(Entry entry, String owner) {
+    static GroupRecord record(CoordinatorRecord entry, String owner) {
         short version = switch (entry.value()) {
             case OffsetCommitValue offset ->
                 offset.expireTimestamp() >= 0 ? EXPIRING_OFFSET_COMMIT_VERSION : OFFSET_COMMIT_VERSION;

@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.wire.Records;
 final class LocalReplica {
     private final ReplicaKey key;
     private final RaftLog log;
-    private final VoterHistory voters;
+    private final VoterSetHistory voters;
     private long flushed;
     private long highWatermark;
     private boolean hasCaughtUp;
@@ -17,7 +17,7 @@ final class LocalReplica {
     LocalReplica(ReplicaKey key, VoterSet configured, RaftLog log) {
         this.key = key;
         this.log = log;
-        this.voters = new VoterHistory(configured, log.voters());
+        this.voters = new VoterSetHistory(configured, log.voters());
         this.flushed = log.end().offset();
         this.highWatermark = log.snapshot().offset();
     }
@@ -97,7 +97,7 @@ final class LocalReplica {
         return true;
     }
 
-    void appendLeaderChange(int epoch, Ballot ballot) {
+    void appendLeaderChange(int epoch, EpochElection ballot) {
         log.appendLeaderChange(epoch, key.id(), voters(), ballot.granting());
     }
 

@@ -28,12 +28,12 @@ public final class Raft {
     private final RaftSettings settings;
     private final RandomGenerator random;
     private List<RaftEffect> effects = new ArrayList<>();
-    private Election election;
+    private ElectionState election;
     /// The newest epoch in which this replica led or was answered by the leader, plus those that it has skipped since.
     private int ledEpoch;
     /// How often an observer has given up a leader since then, without an answer from it.
     private int givenUp;
-    private Role role;
+    private EpochState role;
 
     /// @param configured the voters until the log names them
     /// @param persisted  what [RaftEffect.Persist] said last, before this start
@@ -41,7 +41,7 @@ public final class Raft {
             ReplicaKey self,
             VoterSet configured,
             RaftLog log,
-            Election persisted,
+            ElectionState persisted,
             RaftSettings settings,
             RandomGenerator random,
             long nowMs) {
@@ -52,7 +52,7 @@ public final class Raft {
         this.election = persisted;
         this.ledEpoch =
                 persisted.leaderId().isPresent() ? persisted.epoch() : log.end().epoch();
-        this.role = new Role.Unattached(nowMs + electionTimeoutMs());
+        this.role = new EpochState.Unattached(nowMs + electionTimeoutMs());
     }
 
     /// Begins; to be called once, before any event.
@@ -60,7 +60,7 @@ public final class Raft {
         if (election.isLedBy(self.id())) {
             // Records of that epoch may have been lost with the page cache, so this replica cannot go on
             // leading it.
-            election = new Election(election.epoch(), OptionalInt.empty(), election.votedFor());
+            election = new ElectionState(election.epoch(), OptionalInt.empty(), election.votedFor());
         }
         if (election.leaderId().isPresent()) {
             follow(election.leaderId().getAsInt(), nowMs);
@@ -80,7 +80,7 @@ public final class Raft {
                 onAnswered(node, request, response, nowMs);
             case RaftEvent.Unanswered(int _, RaftRequest request) -> onUnanswered(request, nowMs);
             case RaftEvent.Disconnected(int node) -> onDisconnected(node, nowMs);
-            case RaftEvent.Appended _ -> leading().ifPresent(Leading::onAppended);
+            case RaftEvent.Appended _ -> leading().ifPresent(RaftLeader::onAppended);
             case RaftEvent.Flushed(long nextOffset) -> onFlushed(nextOffset);
             case RaftEvent.ChangeVoters(long token, VoterChange change) -> onChangeVoters(token, change, nowMs);
             case RaftEvent.Resign _ -> leading().ifPresent(leading -> resign(nowMs));
@@ -108,22 +108,22 @@ public final class Raft {
 
     private void onTime(long nowMs) {
         switch (role) {
-            case Role.Unattached(long deadlineMs) -> onUnattachedTime(deadlineMs, nowMs);
-            case Role.Follower follower -> onFollowerTime(follower, nowMs);
-            case Role.Prospective(Ballot _, long deadlineMs) -> {
+            case EpochState.Unattached(long deadlineMs) -> onUnattachedTime(deadlineMs, nowMs);
+            case EpochState.Follower follower -> onFollowerTime(follower, nowMs);
+            case EpochState.Prospective(EpochElection _, long deadlineMs) -> {
                 if (nowMs >= deadlineMs) {
                     giveUpProspect(nowMs);
                 }
             }
-            case Role.Candidate(Ballot _, long deadlineMs) -> {
+            case EpochState.Candidate(EpochElection _, long deadlineMs) -> {
                 if (nowMs >= deadlineMs) {
                     becomeProspective(nowMs);
                 }
             }
-            case Role.Leader(Leading leading) -> onLeaderTime(leading, nowMs);
-            case Role.Resigned(long deadlineMs) -> {
+            case EpochState.Leader(RaftLeader leading) -> onLeaderTime(leading, nowMs);
+            case EpochState.Resigned(long deadlineMs) -> {
                 if (nowMs >= deadlineMs) {
-                    role = new Role.Unattached(nowMs + electionTimeoutMs());
+                    role = new EpochState.Unattached(nowMs + electionTimeoutMs());
                 }
             }
         }
@@ -138,7 +138,7 @@ public final class Raft {
             return;
         }
         // An observer asks the nodes that it knows; any of them names the leader.
-        role = new Role.Unattached(nowMs + settings.electionTimeoutMs());
+        role = new EpochState.Unattached(nowMs + settings.electionTimeoutMs());
         List<Integer> others = others();
         if (!others.isEmpty()) {
             LogPosition end = replica.end();
@@ -148,7 +148,7 @@ public final class Raft {
         }
     }
 
-    private void onFollowerTime(Role.Follower follower, long nowMs) {
+    private void onFollowerTime(EpochState.Follower follower, long nowMs) {
         if (nowMs < follower.silentAtMs()) {
             follower.following().proceed(nowMs);
         } else if (replica.mayLead()) {
@@ -159,7 +159,7 @@ public final class Raft {
         }
     }
 
-    private void onLeaderTime(Leading leading, long nowMs) {
+    private void onLeaderTime(RaftLeader leading, long nowMs) {
         if (leading.hasLostItsMajority(nowMs) || leading.isDone()) {
             resign(nowMs);
         } else {
@@ -170,7 +170,8 @@ public final class Raft {
     /// A leader that was silent for only a moment gets a second, short chance.
     private void giveUpProspect(long nowMs) {
         if (election.leaderId().isPresent() && !election.isLedBy(self.id())) {
-            role = new Role.Follower(newFollowing(election.leaderId().getAsInt()), nowMs + electionTimeoutMs(), false);
+            role = new EpochState.Follower(
+                    newFollowing(election.leaderId().getAsInt()), nowMs + electionTimeoutMs(), false);
             onTime(nowMs);
         } else {
             becomeProspective(nowMs);
@@ -242,7 +243,7 @@ public final class Raft {
         boolean isGranted = vote.isPreVote() ? wouldVoteFor(vote) : votesFor(vote);
         if (isGranted && !vote.isPreVote()) {
             elect(election.vote(vote.candidate()));
-            role = new Role.Unattached(nowMs + electionTimeoutMs());
+            role = new EpochState.Unattached(nowMs + electionTimeoutMs());
         }
         emit(new RaftEffect.Reply(token, new RaftResponse.Voted(election.epoch(), election.leaderId(), isGranted)));
     }
@@ -250,9 +251,10 @@ public final class Raft {
     /// No other leader is needed while this one answers.
     private boolean wouldVoteFor(RaftRequest.Vote vote) {
         return switch (role) {
-            case Role.Leader _ -> false;
-            case Role.Follower follower -> !follower.hasHeard() && isLongEnough(vote);
-            case Role.Unattached _, Role.Prospective _, Role.Candidate _, Role.Resigned _ -> isLongEnough(vote);
+            case EpochState.Leader _ -> false;
+            case EpochState.Follower follower -> !follower.hasHeard() && isLongEnough(vote);
+            case EpochState.Unattached _, EpochState.Prospective _, EpochState.Candidate _, EpochState.Resigned _ ->
+                isLongEnough(vote);
         };
     }
 
@@ -271,7 +273,7 @@ public final class Raft {
             return;
         }
         learn(begin.epoch(), OptionalInt.of(begin.leaderId()), nowMs);
-        if (!(role instanceof Role.Follower)) {
+        if (!(role instanceof EpochState.Follower)) {
             follow(begin.leaderId(), nowMs);
         }
         note(token);
@@ -284,7 +286,7 @@ public final class Raft {
         }
         learn(end.epoch(), OptionalInt.of(end.leaderId()), nowMs);
         note(token);
-        if (role instanceof Role.Follower && replica.mayLead()) {
+        if (role instanceof EpochState.Follower && replica.mayLead()) {
             succeed(end.successors().indexOf(self.id()), nowMs);
         }
     }
@@ -295,17 +297,17 @@ public final class Raft {
             becomeProspective(nowMs);
         } else {
             int waits = rank < 0 ? replica.voters().size() : rank;
-            role = new Role.Unattached(nowMs + (long) waits * settings.disconnectGraceMs() + backoffMs());
+            role = new EpochState.Unattached(nowMs + (long) waits * settings.disconnectGraceMs() + backoffMs());
         }
     }
 
     /// The leader's side, if we lead in the epoch of the request; else the request has been refused.
-    private Optional<Leading> leadingFor(long token, RaftRequest request) {
+    private Optional<RaftLeader> leadingFor(long token, RaftRequest request) {
         if (request.epoch() < election.epoch()) {
             fail(token, ErrorCode.FENCED_LEADER_EPOCH);
         } else if (request.epoch() > election.epoch()) {
             fail(token, ErrorCode.UNKNOWN_LEADER_EPOCH);
-        } else if (role instanceof Role.Leader(Leading leading)) {
+        } else if (role instanceof EpochState.Leader(RaftLeader leading)) {
             return Optional.of(leading);
         } else {
             fail(token, ErrorCode.NOT_LEADER_OR_FOLLOWER);
@@ -340,38 +342,38 @@ public final class Raft {
 
     private void onVoted(int node, RaftRequest.Vote vote, RaftResponse response, long nowMs) {
         boolean isGranted = response instanceof RaftResponse.Voted voted && voted.granted();
-        if (vote.isPreVote() && role instanceof Role.Prospective(Ballot ballot, long deadlineMs)) {
+        if (vote.isPreVote() && role instanceof EpochState.Prospective(EpochElection ballot, long deadlineMs)) {
             ballot.record(node, isGranted);
             if (ballot.isWon()) {
                 becomeCandidate(nowMs);
             } else if (ballot.isLost()) {
-                role = new Role.Prospective(ballot, Math.min(deadlineMs, nowMs + backoffMs()));
+                role = new EpochState.Prospective(ballot, Math.min(deadlineMs, nowMs + backoffMs()));
             }
-        } else if (!vote.isPreVote() && role instanceof Role.Candidate(Ballot ballot, long deadlineMs)) {
+        } else if (!vote.isPreVote() && role instanceof EpochState.Candidate(EpochElection ballot, long deadlineMs)) {
             ballot.record(node, isGranted);
             if (ballot.isWon()) {
                 becomeLeader(ballot, nowMs);
             } else if (ballot.isLost()) {
-                role = new Role.Candidate(ballot, Math.min(deadlineMs, nowMs + backoffMs()));
+                role = new EpochState.Candidate(ballot, Math.min(deadlineMs, nowMs + backoffMs()));
             }
         }
     }
 
     private void onFetchAnswer(RaftRequest request, RaftResponse response, long nowMs) {
-        if (role instanceof Role.Follower(Following following, long silentAtMs, boolean hasHeard)
+        if (role instanceof EpochState.Follower(RaftFollower following, long silentAtMs, boolean hasHeard)
                 && following.isAwaiting(request)) {
             if (following.onAnswer(response, nowMs)) {
                 ledEpoch = election.epoch();
                 givenUp = 0;
-                role = new Role.Follower(following, nowMs + following.patienceMs(), true);
+                role = new EpochState.Follower(following, nowMs + following.patienceMs(), true);
             } else {
-                role = new Role.Follower(following, silentAtMs, hasHeard);
+                role = new EpochState.Follower(following, silentAtMs, hasHeard);
             }
         }
     }
 
     private void onUnanswered(RaftRequest request, long nowMs) {
-        if (role instanceof Role.Follower follower) {
+        if (role instanceof EpochState.Follower follower) {
             follower.following().onUnanswered(request, nowMs);
         }
     }
@@ -379,11 +381,11 @@ public final class Raft {
     /// A process that dies closes its connections. The wait differs from voter to voter, so that they do not all
     /// become candidates at once; voters that still hear the leader refuse their pre-vote.
     private void onDisconnected(int node, long nowMs) {
-        if (role instanceof Role.Follower(Following following, long silentAtMs, boolean hasHeard)
+        if (role instanceof EpochState.Follower(RaftFollower following, long silentAtMs, boolean hasHeard)
                 && following.leaderId() == node
                 && replica.mayLead()) {
             long graceMs = random.nextInt(settings.disconnectGraceMs());
-            role = new Role.Follower(following, Math.min(silentAtMs, nowMs + graceMs), hasHeard);
+            role = new EpochState.Follower(following, Math.min(silentAtMs, nowMs + graceMs), hasHeard);
         }
     }
 
@@ -391,7 +393,7 @@ public final class Raft {
 
     private void onFlushed(long nextOffset) {
         replica.flushed(nextOffset);
-        leading().ifPresent(Leading::onFlushed);
+        leading().ifPresent(RaftLeader::onFlushed);
     }
 
     private void onChangeVoters(long token, VoterChange change, long nowMs) {
@@ -410,8 +412,8 @@ public final class Raft {
             endLeadership(epoch, leaderId);
             // Skipped epochs do not show that elections are slow. Any client of the listener can name a far one.
             ledEpoch += epoch - election.epoch() - 1;
-            elect(Election.of(epoch));
-            role = new Role.Unattached(nowMs + electionTimeoutMs());
+            elect(ElectionState.of(epoch));
+            role = new EpochState.Unattached(nowMs + electionTimeoutMs());
         }
         if (epoch == election.epoch()
                 && election.leaderId().isEmpty()
@@ -439,21 +441,21 @@ public final class Raft {
             elect(election.wonBy(leaderId));
             emit(new RaftEffect.Leader(election.epoch(), election.leaderId()));
         }
-        role = new Role.Follower(newFollowing(leaderId), nowMs + patient(settings.fetchTimeoutMs()), false);
+        role = new EpochState.Follower(newFollowing(leaderId), nowMs + patient(settings.fetchTimeoutMs()), false);
     }
 
-    private Following newFollowing(int leaderId) {
-        return new Following(replica, election.epoch(), leaderId, settings, this::emit);
+    private RaftFollower newFollowing(int leaderId) {
+        return new RaftFollower(replica, election.epoch(), leaderId, settings, this::emit);
     }
 
     private void becomeUnattached(long nowMs) {
-        election = new Election(election.epoch(), OptionalInt.empty(), election.votedFor());
-        role = new Role.Unattached(nowMs + electionTimeoutMs());
+        election = new ElectionState(election.epoch(), OptionalInt.empty(), election.votedFor());
+        role = new EpochState.Unattached(nowMs + electionTimeoutMs());
     }
 
     private void becomeProspective(long nowMs) {
-        var ballot = new Ballot(replica.voters(), self.id());
-        role = new Role.Prospective(ballot, nowMs + electionTimeoutMs());
+        var ballot = new EpochElection(replica.voters(), self.id());
+        role = new EpochState.Prospective(ballot, nowMs + electionTimeoutMs());
         if (ballot.isWon()) {
             becomeCandidate(nowMs);
         } else {
@@ -462,9 +464,9 @@ public final class Raft {
     }
 
     private void becomeCandidate(long nowMs) {
-        elect(Election.of(election.epoch() + 1).vote(self));
-        var ballot = new Ballot(replica.voters(), self.id());
-        role = new Role.Candidate(ballot, nowMs + electionTimeoutMs());
+        elect(ElectionState.of(election.epoch() + 1).vote(self));
+        var ballot = new EpochElection(replica.voters(), self.id());
+        role = new EpochState.Candidate(ballot, nowMs + electionTimeoutMs());
         if (ballot.isWon()) {
             becomeLeader(ballot, nowMs);
         } else {
@@ -487,14 +489,14 @@ public final class Raft {
                 .toList();
     }
 
-    private void becomeLeader(Ballot ballot, long nowMs) {
+    private void becomeLeader(EpochElection ballot, long nowMs) {
         elect(election.wonBy(self.id()));
         ledEpoch = election.epoch();
-        var leadership = new Leadership(
+        var leadership = new LeaderState(
                 self.id(), election.epoch(), replica.voters(), replica.end().offset(), settings, nowMs);
         replica.appendLeaderChange(election.epoch(), ballot);
-        var leading = new Leading(replica, leadership, settings, this::emit);
-        role = new Role.Leader(leading);
+        var leading = new RaftLeader(replica, leadership, settings, this::emit);
+        role = new EpochState.Leader(leading);
         leading.onAppended();
         leading.announce(nowMs);
         emit(new RaftEffect.Leader(election.epoch(), election.leaderId()));
@@ -502,14 +504,14 @@ public final class Raft {
 
     /// Stops leading and says so, so that no follower has to wait for a timeout.
     private void resign(long nowMs) {
-        if (!(role instanceof Role.Leader(Leading leading))) {
+        if (!(role instanceof EpochState.Leader(RaftLeader leading))) {
             return;
         }
         var farewell = new RaftRequest.EndEpoch(
                 election.epoch(), self.id(), leading.leadership().successors());
         others().forEach(voter -> emit(new RaftEffect.Send(voter, farewell)));
         endLeadership(election.epoch(), OptionalInt.empty());
-        role = new Role.Resigned(nowMs + electionTimeoutMs());
+        role = new EpochState.Resigned(nowMs + electionTimeoutMs());
     }
 
     private void endLeadership(int newestEpoch, OptionalInt newLeader) {
@@ -519,24 +521,24 @@ public final class Raft {
         });
     }
 
-    private void elect(Election decided) {
+    private void elect(ElectionState decided) {
         election = decided;
         emit(new RaftEffect.Persist(decided));
     }
 
     // What there is to see
 
-    private Optional<Leading> leading() {
-        return role instanceof Role.Leader(Leading leading) ? Optional.of(leading) : Optional.empty();
+    private Optional<RaftLeader> leading() {
+        return role instanceof EpochState.Leader(RaftLeader leading) ? Optional.of(leading) : Optional.empty();
     }
 
     /// What is known of the others, while we lead.
-    public Optional<Leadership> leadership() {
-        return leading().map(Leading::leadership);
+    public Optional<LeaderState> leadership() {
+        return leading().map(RaftLeader::leadership);
     }
 
     /// The newest epoch known here, and its leader.
-    public Election election() {
+    public ElectionState election() {
         return election;
     }
 
@@ -555,8 +557,8 @@ public final class Raft {
 
     /// Whether this replica does its part now.
     public Standing standing() {
-        boolean hasQuorum =
-                role instanceof Role.Leader || (role instanceof Role.Follower follower && follower.hasHeard());
+        boolean hasQuorum = role instanceof EpochState.Leader
+                || (role instanceof EpochState.Follower follower && follower.hasHeard());
         return hasQuorum ? replica.standing() : Standing.NO_QUORUM;
     }
 

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 /// is on the disk before any other node hears of it.
 public sealed interface RaftEffect {
     /// Make this durable.
-    record Persist(Election election) implements RaftEffect {}
+    record Persist(ElectionState election) implements RaftEffect {}
 
     /// Ask another replica.
     record Send(int node, RaftRequest request) implements RaftEffect {}

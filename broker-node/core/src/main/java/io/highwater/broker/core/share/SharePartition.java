@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// Ranges of offsets exclude their end. Thread-safety: none; owned by the partition's shard.
 public final class SharePartition {
     /// In place of an offset or a time: there is none.
-    public static final long NONE = Delivery.NEVER;
+    public static final long NONE = InFlightState.NEVER;
 
     /// What an unfinished record takes on the heap when it has a run of its own.
     public static final int RECORD_BYTES = 130;
@@ -25,7 +25,7 @@ public final class SharePartition {
     private final int stateEpoch;
     private final int leaderEpoch;
     private final Supplier<DeliverySettings> settings;
-    private final Window window;
+    private final InFlightWindow window;
 
     /// @param stored   with a start offset, and the epoch of this leader
     /// @param settings those that count now
@@ -33,9 +33,9 @@ public final class SharePartition {
         this.stateEpoch = stored.stateEpoch();
         this.leaderEpoch = stored.leaderEpoch();
         this.settings = settings;
-        this.window = new Window(stored.startOffset());
+        this.window = new InFlightWindow(stored.startOffset());
         for (var batch : stored.batches()) {
-            window.update(batch.firstOffset(), batch.lastOffset() + 1, _ -> Delivery.of(batch, settings.get()));
+            window.update(batch.firstOffset(), batch.lastOffset() + 1, _ -> InFlightState.of(batch, settings.get()));
         }
         window.takeChanges();
     }
@@ -61,7 +61,7 @@ public final class SharePartition {
     public long nextOffset(int room) {
         return window.runs()
                 .filter(run -> run.delivery().isAvailable())
-                .mapToLong(Window.Run::from)
+                .mapToLong(InFlightWindow.Run::from)
                 .findFirst()
                 .orElse(room > 0 && isInReach(window.end()) ? window.end() : NONE);
     }
@@ -80,7 +80,7 @@ public final class SharePartition {
     ///
     /// @param acquired gets their ranges, behind those of earlier batches
     /// @return whether there were any
-    public boolean acquire(long from, long to, Demand demand, List<AcquiredRecords> acquired, long nowMs) {
+    public boolean acquire(long from, long to, FetchBudget demand, List<AcquiredRecords> acquired, long nowMs) {
         var rules = settings.get();
         var hasAcquired = false;
         for (var run : window.slice(from, Math.min(to, Math.max(window.end(), window.start() + maxSpan())))) {
@@ -160,7 +160,7 @@ public final class SharePartition {
         unlock(delivery -> delivery.dueMs() <= nowMs);
     }
 
-    private void unlock(Predicate<Delivery> which) {
+    private void unlock(Predicate<InFlightState> which) {
         window.update(
                 window.start(),
                 window.end(),
@@ -175,12 +175,14 @@ public final class SharePartition {
                 .filter(run -> run.delivery().awaitsDeadLetter())
                 .flatMap(run -> LongStream.range(run.from(), run.to())
                         .mapToObj(offset -> new DeadLetter(
-                                offset, run.delivery().count(), run.delivery().status() == Delivery.Status.REJECTED)));
+                                offset,
+                                run.delivery().count(),
+                                run.delivery().status() == InFlightState.Status.REJECTED)));
     }
 
     /// One of [#deadLetters] is safely in its topic.
     public void archive(DeadLetter written) {
-        window.update(written.offset(), written.offset() + 1, Delivery::archived);
+        window.update(written.offset(), written.offset() + 1, InFlightState::archived);
     }
 
     // ---- storing

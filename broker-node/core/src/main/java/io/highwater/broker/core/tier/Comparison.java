@@ -18,7 +18,7 @@ final class Comparison {
     }
 
     /// Empty when [#shared] is certain.
-    Optional<TierStep> next(List<RemoteSegment> segments, TieredLog log) {
+    Optional<TierStep> next(List<RemoteLogSegmentMetadata> segments, TieredLog log) {
         return shared(segments, log).reversed().stream()
                 .findFirst()
                 .filter(last -> commonEnd(last, log) > Math.max(sameUpTo, log.localStartOffset()))
@@ -26,7 +26,7 @@ final class Comparison {
     }
 
     /// The first segments, as far as they agree with the log. The last of them may reach beyond its end.
-    List<RemoteSegment> shared(List<RemoteSegment> segments, TieredLog log) {
+    List<RemoteLogSegmentMetadata> shared(List<RemoteLogSegmentMetadata> segments, TieredLog log) {
         int count = segments.size();
         while (count > 0 && !mayAgree(segments.get(count - 1), log)) {
             count--;
@@ -34,13 +34,13 @@ final class Comparison {
         return segments.subList(0, count);
     }
 
-    private boolean mayAgree(RemoteSegment segment, TieredLog log) {
+    private boolean mayAgree(RemoteLogSegmentMetadata segment, TieredLog log) {
         boolean isOnDisk = commonEnd(segment, log) > log.localStartOffset();
         return segment.baseOffset() < Math.min(differentFrom, log.nextOffset())
                 && (isOnDisk ? segment.fitsEpochsOf(log) : segment.hasColdRecordsOf(log));
     }
 
-    private static long commonEnd(RemoteSegment segment, TieredLog log) {
+    private static long commonEnd(RemoteLogSegmentMetadata segment, TieredLog log) {
         return Math.min(segment.endOffset(), log.nextOffset());
     }
 }

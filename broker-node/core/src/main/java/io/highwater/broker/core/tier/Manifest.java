@@ -22,8 +22,8 @@ public record Manifest(
         int leaderEpoch,
         long startOffset,
         long discardedEnd,
-        List<RemoteSegment> segments,
-        List<RemoteSegment> abandoned) {
+        List<RemoteLogSegmentMetadata> segments,
+        List<RemoteLogSegmentMetadata> abandoned) {
     public static final Manifest NONE = new Manifest(0, -1, 0, 0, List.of(), List.of());
 
     public Manifest {
@@ -32,7 +32,7 @@ public record Manifest(
         long end = segments.isEmpty()
                 ? startOffset
                 : Math.min(startOffset, segments.getFirst().baseOffset());
-        for (RemoteSegment segment : segments) {
+        for (RemoteLogSegmentMetadata segment : segments) {
             if (segment.baseOffset() != end) {
                 throw new IllegalArgumentException("%s does not follow offset %s".formatted(segment, end));
             }
@@ -51,12 +51,13 @@ public record Manifest(
     }
 
     /// The segment that holds an offset.
-    public Optional<RemoteSegment> find(long offset) {
+    public Optional<RemoteLogSegmentMetadata> find(long offset) {
         if (offset < startOffset || offset >= endOffset()) {
             return Optional.empty();
         }
-        var wanted = new RemoteSegment(offset, offset, 0, 0, 0, 0, 0);
-        int found = Collections.binarySearch(segments, wanted, Comparator.comparingLong(RemoteSegment::baseOffset));
+        var wanted = new RemoteLogSegmentMetadata(offset, offset, 0, 0, 0, 0, 0);
+        int found = Collections.binarySearch(
+                segments, wanted, Comparator.comparingLong(RemoteLogSegmentMetadata::baseOffset));
         return Optional.of(segments.get(found >= 0 ? found : -found - 2));
     }
 
@@ -64,13 +65,15 @@ public record Manifest(
     /// replica win an unclean election, it would have to give up the whole segment.
     long safeEnd(TieredLog log) {
         long end = find(log.highWatermark())
-                .map(RemoteSegment::baseOffset)
+                .map(RemoteLogSegmentMetadata::baseOffset)
                 .orElse(Math.min(endOffset(), log.highWatermark()));
         return find(end - 1).filter(segment -> segment.fitsEpochsOf(log)).isPresent() ? end : 0;
     }
 
     public long sizeInBytes() {
-        return segments.stream().mapToLong(RemoteSegment::sizeInBytes).sum();
+        return segments.stream()
+                .mapToLong(RemoteLogSegmentMetadata::sizeInBytes)
+                .sum();
     }
 
     /// Reads what [#write] has written.
@@ -79,16 +82,16 @@ public record Manifest(
                 in.readLong(), in.readInt(), in.readLong(), in.readLong(), readSegments(in), readSegments(in));
     }
 
-    private static List<RemoteSegment> readSegments(ByteBuf in) {
+    private static List<RemoteLogSegmentMetadata> readSegments(ByteBuf in) {
         return IntStream.range(0, in.readInt())
-                .mapToObj(_ -> RemoteSegment.read(in))
+                .mapToObj(_ -> RemoteLogSegmentMetadata.read(in))
                 .toList();
     }
 
     /// The components in their order; each list begins with an i32 count.
     public void write(ByteBuf out) {
         out.writeLong(revision).writeInt(leaderEpoch).writeLong(startOffset).writeLong(discardedEnd);
-        for (List<RemoteSegment> list : List.of(segments, abandoned)) {
+        for (List<RemoteLogSegmentMetadata> list : List.of(segments, abandoned)) {
             out.writeInt(list.size());
             list.forEach(segment -> segment.write(out));
         }

@@ -7,4 +7,4 @@ import java.util.List;
 /// @param strays       segments with records that the log does not have
 /// @param isComplete   false when it has only gone through a portion
 /// @param awaitsUpload whether some objects stay until their offsets are published, and can be compared
-public record SweepResult(List<RemoteSegment> strays, boolean isComplete, boolean awaitsUpload) {}
+public record SweepResult(List<RemoteLogSegmentMetadata> strays, boolean isComplete, boolean awaitsUpload) {}

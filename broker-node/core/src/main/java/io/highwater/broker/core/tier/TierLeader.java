@@ -23,10 +23,10 @@ public final class TierLeader implements TierRole {
     static final int MAX_SEGMENTS = 100_000;
 
     private final int leaderEpoch;
-    private final List<RemoteSegment> unpublished = new ArrayList<>();
+    private final List<RemoteLogSegmentMetadata> unpublished = new ArrayList<>();
 
     /// Found by a sweep, and still to be abandoned.
-    private final List<RemoteSegment> strays = new ArrayList<>();
+    private final List<RemoteLogSegmentMetadata> strays = new ArrayList<>();
 
     /// Null while it is unknown, as after a write without an answer.
     private @Nullable Manifest manifest;
@@ -77,7 +77,7 @@ public final class TierLeader implements TierRole {
         wasClaimed = true;
     }
 
-    public void uploaded(RemoteSegment segment) {
+    public void uploaded(RemoteLogSegmentMetadata segment) {
         unpublished.add(segment);
         awaitsUpload = false;
     }
@@ -111,15 +111,15 @@ public final class TierLeader implements TierRole {
         if (isClaimed) {
             return log.policy().enabled() ? maintain(known, log, nowMs) : discard(known, log, nowMs);
         }
-        List<RemoteSegment> wanted = from(log.startOffset(), known.segments());
+        List<RemoteLogSegmentMetadata> wanted = from(log.startOffset(), known.segments());
         return comparison.next(wanted, log).orElseGet(() -> takeOver(known, wanted, log, nowMs));
     }
 
     // --- taking over
 
-    private TierStep takeOver(Manifest found, List<RemoteSegment> wanted, TieredLog log, long nowMs) {
-        List<RemoteSegment> shared = comparison.shared(wanted, log);
-        List<RemoteSegment> others = wanted.subList(shared.size(), wanted.size());
+    private TierStep takeOver(Manifest found, List<RemoteLogSegmentMetadata> wanted, TieredLog log, long nowMs) {
+        List<RemoteLogSegmentMetadata> shared = comparison.shared(wanted, log);
+        List<RemoteLogSegmentMetadata> others = wanted.subList(shared.size(), wanted.size());
         if (others.isEmpty() && !found.isAheadOf(log)) {
             return log.policy().enabled() ? claim(found, shared, others, log, nowMs) : discard(found, log, nowMs);
         }
@@ -139,7 +139,11 @@ public final class TierLeader implements TierRole {
     }
 
     private TierStep claim(
-            Manifest found, List<RemoteSegment> shared, List<RemoteSegment> others, TieredLog log, long nowMs) {
+            Manifest found,
+            List<RemoteLogSegmentMetadata> shared,
+            List<RemoteLogSegmentMetadata> others,
+            TieredLog log,
+            long nowMs) {
         long localStart = log.localStartOffset();
         // Without a shared segment the manifest's offsets may mean other records than those on the disk.
         long start = shared.isEmpty() ? Math.min(found.startOffset(), localStart) : found.startOffset();
@@ -156,7 +160,7 @@ public final class TierLeader implements TierRole {
         isSweepDue = true;
         long discardedEnd = Math.min(found.discardedEnd(), log.nextOffset());
         // A deletion of this log's records does not mean those of another history.
-        List<RemoteSegment> abandoned = shared.isEmpty() && !others.isEmpty() ? found.segments() : others;
+        List<RemoteLogSegmentMetadata> abandoned = shared.isEmpty() && !others.isEmpty() ? found.segments() : others;
         return publish(found, log, discardedEnd, shared, concat(found.abandoned(), abandoned), nowMs);
     }
 
@@ -185,7 +189,7 @@ public final class TierLeader implements TierRole {
         long end =
                 unpublished.isEmpty() ? own.endOffset() : unpublished.getLast().endOffset();
         boolean canUpload = log.policy().copies() && log.canUpload(end);
-        List<RemoteSegment> abandoned = own.abandoned().stream()
+        List<RemoteLogSegmentMetadata> abandoned = own.abandoned().stream()
                 .filter(segment -> !log.policy().isTooOld(segment, nowMs))
                 .toList();
         boolean shrinks = log.startOffset() > own.startOffset()
@@ -219,7 +223,7 @@ public final class TierLeader implements TierRole {
                 && (!canUpload
                         || awaitsUpload
                         || unpublished.stream()
-                                        .mapToLong(RemoteSegment::sizeInBytes)
+                                        .mapToLong(RemoteLogSegmentMetadata::sizeInBytes)
                                         .sum()
                                 >= PORTION_BYTES);
     }
@@ -234,7 +238,7 @@ public final class TierLeader implements TierRole {
                 ? -1
                 : own.sizeInBytes() + log.bytesFrom(own.endOffset()) - policy.retentionBytes();
         long start = 0;
-        for (RemoteSegment segment : own.segments()) {
+        for (RemoteLogSegmentMetadata segment : own.segments()) {
             excess -= segment.sizeInBytes();
             if (segment.endOffset() > log.highWatermark() || (excess < 0 && !policy.isTooOld(segment, nowMs))) {
                 break;
@@ -260,14 +264,14 @@ public final class TierLeader implements TierRole {
             Manifest before,
             TieredLog log,
             long discardedEnd,
-            List<RemoteSegment> segments,
-            List<RemoteSegment> abandoned,
+            List<RemoteLogSegmentMetadata> segments,
+            List<RemoteLogSegmentMetadata> abandoned,
             long nowMs) {
         // The manifest may be an old copy. If a revision came again, uploads would overwrite objects.
         long revision = Math.max(before.revision() + 1, nowMs);
         long start = log.startOffset();
         var next = new Manifest(revision, leaderEpoch, start, discardedEnd, from(start, segments), abandoned);
-        List<RemoteSegment> uploads = segments.isEmpty() ? List.of() : from(start, unpublished);
+        List<RemoteLogSegmentMetadata> uploads = segments.isEmpty() ? List.of() : from(start, unpublished);
         attempt = uploads.isEmpty() ? null : new Attempt(before, new TierStep.Republish(next, uploads));
         manifest = null;
         unpublished.clear();
@@ -284,13 +288,14 @@ public final class TierLeader implements TierRole {
         return new TierStep.Blocked(reason);
     }
 
-    private static List<RemoteSegment> from(long offset, List<RemoteSegment> segments) {
+    private static List<RemoteLogSegmentMetadata> from(long offset, List<RemoteLogSegmentMetadata> segments) {
         return segments.stream()
                 .dropWhile(segment -> segment.endOffset() <= offset)
                 .toList();
     }
 
-    private static List<RemoteSegment> concat(List<RemoteSegment> first, List<RemoteSegment> then) {
+    private static List<RemoteLogSegmentMetadata> concat(
+            List<RemoteLogSegmentMetadata> first, List<RemoteLogSegmentMetadata> then) {
         return Stream.concat(first.stream(), then.stream()).toList();
     }
 }

@@ -8,7 +8,7 @@ public sealed interface TierStep {
     record Load() implements TierStep {}
 
     /// Compare the batch at `offset` on the disk with that in the segment, and tell [TierRole#compared].
-    record Compare(RemoteSegment segment, long offset) implements TierStep {}
+    record Compare(RemoteLogSegmentMetadata segment, long offset) implements TierStep {}
 
     /// Ask the controller for a leader epoch above this one. It ignores a leader that has been deposed.
     record RaiseEpoch(int usedEpoch) implements TierStep {}
@@ -18,7 +18,7 @@ public sealed interface TierStep {
 
     /// As [Publish], after that has failed. If an upload has left the store meanwhile, tell [TierLeader#uploadsLost]
     /// instead: the store may have come back from a backup.
-    record Republish(Manifest manifest, List<RemoteSegment> uploads) implements TierStep {}
+    record Republish(Manifest manifest, List<RemoteLogSegmentMetadata> uploads) implements TierStep {}
 
     /// Upload from `offset` to the end of its segment, and tell [TierLeader#uploaded].
     record Upload(long offset, long revision) implements TierStep {}

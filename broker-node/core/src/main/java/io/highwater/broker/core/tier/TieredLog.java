@@ -6,7 +6,7 @@ public interface TieredLog {
     /// @param retentionMs    over both tiers; negative for no limit
     /// @param retentionBytes likewise
     record Policy(boolean enabled, boolean copies, long retentionMs, long retentionBytes) {
-        boolean isTooOld(RemoteSegment segment, long nowMs) {
+        boolean isTooOld(RemoteLogSegmentMetadata segment, long nowMs) {
             return retentionMs >= 0 && nowMs - segment.newestMs() > retentionMs;
         }
     }

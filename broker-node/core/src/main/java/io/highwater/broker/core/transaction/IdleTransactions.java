@@ -52,7 +52,7 @@ final class IdleTransactions {
 
     /// A copy; to change it, [#remove] the id.
     @Nullable
-    Transaction find(String id) {
+    TransactionMetadata find(String id) {
         var block = blocks.floorEntry(id);
         return block == null
                 ? null
@@ -63,12 +63,12 @@ final class IdleTransactions {
     }
 
     /// @param transaction with an id that is not here
-    void add(Transaction transaction) {
+    void add(TransactionMetadata transaction) {
         var floor = blocks.floorKey(transaction.id());
         var key = floor == null ? blocks.ceilingKey(transaction.id()) : floor;
-        var entries = key == null ? new ArrayList<Transaction>() : take(key);
+        var entries = key == null ? new ArrayList<TransactionMetadata>() : take(key);
         entries.add(transaction);
-        entries.sort(Comparator.comparing(Transaction::id));
+        entries.sort(Comparator.comparing(TransactionMetadata::id));
         put(entries);
     }
 
@@ -82,17 +82,17 @@ final class IdleTransactions {
     }
 
     /// The ids of this moment. They are unpacked while the stream is read, by any thread.
-    Stream<Transaction> all() {
+    Stream<TransactionMetadata> all() {
         return List.copyOf(blocks.values()).stream().flatMap(block -> unpack(block).stream());
     }
 
-    private List<Transaction> take(String key) {
+    private List<TransactionMetadata> take(String key) {
         var block = Objects.requireNonNull(blocks.remove(key));
         charge(block, -1);
         return unpack(block);
     }
 
-    private void put(List<Transaction> sorted) {
+    private void put(List<TransactionMetadata> sorted) {
         if (sorted.isEmpty()) {
             return;
         }
@@ -114,18 +114,18 @@ final class IdleTransactions {
 
     // ---- the format
 
-    private static Block pack(List<Transaction> sorted) {
-        var owners = sorted.stream().map(Transaction::owner).distinct().toList();
+    private static Block pack(List<TransactionMetadata> sorted) {
+        var owners = sorted.stream().map(TransactionMetadata::owner).distinct().toList();
         var ownersBytes = new int[owners.size()];
         ownersBytes[0] = BLOCK_BYTES + 2 * sorted.getFirst().id().length();
         var out = Unpooled.buffer();
         var previousId = "";
-        var previous = new long[Transaction.NUMBERS + 1];
+        var previous = new long[TransactionMetadata.NUMBERS + 1];
         for (var transaction : sorted) {
             int begin = out.writerIndex();
             int owner = owners.indexOf(transaction.owner());
-            var numbers = Arrays.copyOf(transaction.numbers(), Transaction.NUMBERS + 1);
-            numbers[Transaction.NUMBERS] = owner;
+            var numbers = Arrays.copyOf(transaction.numbers(), TransactionMetadata.NUMBERS + 1);
+            numbers[TransactionMetadata.NUMBERS] = owner;
             writeId(out, previousId, transaction.id());
             writeNumbers(out, previous, numbers);
             ownersBytes[owner] += out.writerIndex() - begin;
@@ -162,11 +162,11 @@ final class IdleTransactions {
         }
     }
 
-    private static List<Transaction> unpack(Block block) {
+    private static List<TransactionMetadata> unpack(Block block) {
         var in = Unpooled.wrappedBuffer(block.entries());
-        var entries = new ArrayList<Transaction>();
+        var entries = new ArrayList<TransactionMetadata>();
         var id = "";
-        var numbers = new long[Transaction.NUMBERS + 1];
+        var numbers = new long[TransactionMetadata.NUMBERS + 1];
         while (in.isReadable()) {
             int shared = (int) Varint.readLong(in);
             id = id.substring(0, shared).concat(in.readString((int) Varint.readLong(in), UTF_8));
@@ -174,7 +174,8 @@ final class IdleTransactions {
             for (int index = 0; index < numbers.length; index++) {
                 numbers[index] += (differing & (1L << index)) == 0 ? 0 : Varint.readLong(in);
             }
-            entries.add(new Transaction(id, block.owners().get((int) numbers[Transaction.NUMBERS]), numbers));
+            entries.add(new TransactionMetadata(
+                    id, block.owners().get((int) numbers[TransactionMetadata.NUMBERS]), numbers));
         }
         return entries;
     }

@@ -71,7 +71,7 @@ public final class TransactionCoordinator {
     // ---- InitProducerId
 
     /// As below, for a client without a login.
-    public Grant initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs, Context context) {
+    public ProducerIdResult initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs, Context context) {
         return initProducerId(id, Budget.ANONYMOUS, current, timeoutMs, context);
     }
 
@@ -80,44 +80,51 @@ public final class TransactionCoordinator {
     ///
     /// @param user    gets `COORDINATOR_NOT_AVAILABLE` for a new id while that user's share of the table is full
     /// @param current what the producer has used so far; [ProducerIdAndEpoch#NONE] for one that has just started
-    public Grant initProducerId(String id, String user, ProducerIdAndEpoch current, int timeoutMs, Context context) {
+    public ProducerIdResult initProducerId(
+            String id, String user, ProducerIdAndEpoch current, int timeoutMs, Context context) {
         var transaction = table.find(id);
         if (transaction == null) {
             return table.admits(user, id)
-                    ? handOver(new Transaction(id, user, context.freshProducerId()), user, false, timeoutMs, context)
-                    : Grant.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+                    ? handOver(
+                            new TransactionMetadata(id, user, context.freshProducerId()),
+                            user,
+                            false,
+                            timeoutMs,
+                            context)
+                    : ProducerIdResult.refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
         if (transaction.state().isPrepared()) {
-            return Grant.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
+            return ProducerIdResult.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
         var isNew = current.equals(ProducerIdAndEpoch.NONE);
         if (!isNew && !transaction.knows(current)) {
-            return Grant.refused(ErrorCode.PRODUCER_FENCED);
+            return ProducerIdResult.refused(ErrorCode.PRODUCER_FENCED);
         }
         if (transaction.state() == TransactionState.ONGOING) {
             fence(transaction, context);
-            return Grant.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
+            return ProducerIdResult.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
         if (isNew || current.equals(transaction.producer())) {
             return handOver(transaction, user, !isNew, timeoutMs, context);
         }
         if (!transaction.wasBumpedFor(current.epoch())) {
-            return Grant.refused(ErrorCode.PRODUCER_FENCED);
+            return ProducerIdResult.refused(ErrorCode.PRODUCER_FENCED);
         }
         table.change(transaction, context.nowMs(), () -> transaction.reset(timeoutMs));
-        return Grant.of(transaction.producer());
+        return ProducerIdResult.of(transaction.producer());
     }
 
-    private Grant handOver(Transaction transaction, String user, boolean byHolder, int timeoutMs, Context context) {
+    private ProducerIdResult handOver(
+            TransactionMetadata transaction, String user, boolean byHolder, int timeoutMs, Context context) {
         table.change(transaction, context.nowMs(), () -> {
             transaction.adopt(user);
             transaction.bumpEpoch(byHolder, context.freshProducerId());
             transaction.reset(timeoutMs);
         });
-        return Grant.of(transaction.producer());
+        return ProducerIdResult.of(transaction.producer());
     }
 
-    private void fence(Transaction transaction, Context context) {
+    private void fence(TransactionMetadata transaction, Context context) {
         table.change(
                 transaction,
                 context.nowMs(),
@@ -173,15 +180,15 @@ public final class TransactionCoordinator {
     // ---- EndTxn
 
     /// Decides the end of the producer's transaction. A repeated request gets the answer of the first.
-    public Grant end(
+    public ProducerIdResult end(
             String id, ProducerIdAndEpoch producer, boolean commits, TransactionVersion version, Context context) {
         var transaction = table.find(id);
         if (transaction == null) {
-            return Grant.refused(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+            return ProducerIdResult.refused(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
         }
         var state = transaction.state();
         if (state.isPrepared()) {
-            return Grant.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
+            return ProducerIdResult.refused(ErrorCode.CONCURRENT_TRANSACTIONS);
         }
         var isComplete = state == TransactionState.COMPLETE_COMMIT || state == TransactionState.COMPLETE_ABORT;
         var bumps = version == TransactionVersion.V2;
@@ -190,11 +197,11 @@ public final class TransactionCoordinator {
         }
         var error = transaction.check(producer);
         if (error != ErrorCode.NONE) {
-            return Grant.refused(error);
+            return ProducerIdResult.refused(error);
         }
         // Where leaders add the partitions, a client that aborts cannot know whether its transaction has begun.
         if (state != TransactionState.ONGOING && (commits || !bumps)) {
-            return Grant.refused(ErrorCode.INVALID_TXN_STATE);
+            return ProducerIdResult.refused(ErrorCode.INVALID_TXN_STATE);
         }
         table.change(
                 transaction,
@@ -202,16 +209,16 @@ public final class TransactionCoordinator {
                 () -> transaction.prepare(
                         commits, version, context.freshProducerId(), clock.timestampMs(context.nowMs())));
         askForMarkers(transaction);
-        return Grant.of(transaction.nextProducer());
+        return ProducerIdResult.of(transaction.nextProducer());
     }
 
-    private static Grant endAgain(Transaction transaction, boolean commits) {
+    private static ProducerIdResult endAgain(TransactionMetadata transaction, boolean commits) {
         return commits == (transaction.state() == TransactionState.COMPLETE_COMMIT)
-                ? Grant.of(transaction.producer())
-                : Grant.refused(ErrorCode.INVALID_TXN_STATE);
+                ? ProducerIdResult.of(transaction.producer())
+                : ProducerIdResult.refused(ErrorCode.INVALID_TXN_STATE);
     }
 
-    private void askForMarkers(Transaction transaction) {
+    private void askForMarkers(TransactionMetadata transaction) {
         endings.add(new TransactionEffects.Ending(
                 transaction.id(), transaction.marker(), List.copyOf(transaction.partitions())));
     }
@@ -231,7 +238,7 @@ public final class TransactionCoordinator {
     public List<String> timedOut(long nowMs) {
         return table.open()
                 .filter(known -> known.hasTimedOut(nowMs))
-                .map(Transaction::id)
+                .map(TransactionMetadata::id)
                 .toList();
     }
 
@@ -261,7 +268,7 @@ public final class TransactionCoordinator {
     }
 
     public Optional<DescribeTransactionsResponse.TransactionState> describe(String id) {
-        return Optional.ofNullable(table.find(id)).map(Transaction::describe);
+        return Optional.ofNullable(table.find(id)).map(TransactionMetadata::describe);
     }
 
     /// All of [#stream].
@@ -276,7 +283,7 @@ public final class TransactionCoordinator {
         var timestampMs = clock.timestampMs(nowMs);
         return table.all(known -> Optional.of(known)
                         .filter(_ -> runningForMs < 0 || timestampMs - known.startMs() > runningForMs)
-                        .map(Transaction::listed))
+                        .map(TransactionMetadata::listed))
                 .flatMap(Optional::stream);
     }
 

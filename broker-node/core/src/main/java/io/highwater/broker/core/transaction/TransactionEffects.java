@@ -8,5 +8,5 @@ import java.util.List;
 public record TransactionEffects(List<TransactionRecord> records, List<Ending> endings) {
     /// A transaction whose end is decided. The host writes the marker to every partition, however long that takes, and
     /// then calls [TransactionCoordinator#onMarkersWritten].
-    public record Ending(String transactionalId, Marker marker, List<TopicPartition> partitions) {}
+    public record Ending(String transactionalId, TxnMarker marker, List<TopicPartition> partitions) {}
 }

@@ -27,10 +27,10 @@ final class TransactionTable {
     private final Budget ids;
     private final Budget partitions;
     private final WallClock clock;
-    private final Map<String, Transaction> open = new LinkedHashMap<>();
+    private final Map<String, TransactionMetadata> open = new LinkedHashMap<>();
 
     /// In the order of their last change.
-    private final SequencedMap<String, Transaction> recent = new LinkedHashMap<>();
+    private final SequencedMap<String, TransactionMetadata> recent = new LinkedHashMap<>();
 
     private final IdleTransactions idle;
     private List<TransactionRecord> unwritten = new ArrayList<>();
@@ -45,18 +45,18 @@ final class TransactionTable {
     }
 
     @Nullable
-    Transaction find(String id) {
+    TransactionMetadata find(String id) {
         var unpacked = open.getOrDefault(id, recent.get(id));
         return unpacked == null ? idle.find(id) : unpacked;
     }
 
     /// Those with a transaction that still waits for markers.
-    Stream<Transaction> open() {
+    Stream<TransactionMetadata> open() {
         return open.values().stream();
     }
 
     /// What `view` makes of each id of this moment. Any thread may read the stream, which takes memory only as it goes.
-    <T> Stream<T> all(Function<Transaction, T> view) {
+    <T> Stream<T> all(Function<TransactionMetadata, T> view) {
         var unpacked = Stream.concat(open(), recent.values().stream()).map(view).toList();
         return Stream.concat(unpacked.stream(), idle.all().map(view));
     }
@@ -65,12 +65,13 @@ final class TransactionTable {
         remove(record.transactionalId());
         var value = record.value();
         if (value != null) {
-            put(new Transaction(record.transactionalId(), record.owner(), value, nowMs, clock.timestampMs(nowMs)));
+            put(new TransactionMetadata(
+                    record.transactionalId(), record.owner(), value, nowMs, clock.timestampMs(nowMs)));
         }
     }
 
     /// Carries out a transition of a known or new id.
-    void change(Transaction transaction, long nowMs, Runnable transition) {
+    void change(TransactionMetadata transaction, long nowMs, Runnable transition) {
         remove(transaction.id());
         transition.run();
         transaction.touch(clock.timestampMs(nowMs));
@@ -96,7 +97,7 @@ final class TransactionTable {
 
     /// Whether a transaction may take more partitions. Its own do not count, and a user's only transaction may always,
     /// so one of any size can be finished.
-    boolean mayGrow(Transaction transaction) {
+    boolean mayGrow(TransactionMetadata transaction) {
         long own = openBytes(transaction);
         var owner = transaction.owner();
         if (partitions.heldBy(owner) == own || partitions.hasRoom(owner, -own)) {
@@ -117,7 +118,7 @@ final class TransactionTable {
         partitions.close();
     }
 
-    private void put(Transaction transaction) {
+    private void put(TransactionMetadata transaction) {
         (transaction.state().isOpen() ? open : recent).put(transaction.id(), transaction);
         charge(transaction, 1);
         if (recent.size() > RECENT_IDS) {
@@ -136,7 +137,7 @@ final class TransactionTable {
         }
     }
 
-    private void charge(Transaction transaction, int sign) {
+    private void charge(TransactionMetadata transaction, int sign) {
         ids.add(transaction.owner(), sign * bytes(transaction.id()));
         partitions.add(transaction.owner(), sign * openBytes(transaction));
     }
@@ -145,7 +146,7 @@ final class TransactionTable {
         return BYTES_PER_ID + 2L * id.length();
     }
 
-    private static long openBytes(Transaction transaction) {
+    private static long openBytes(TransactionMetadata transaction) {
         return transaction.state().isOpen()
                 ? transaction.id().length()
                         + (long) BYTES_PER_PARTITION * transaction.partitions().size()

@@ -25,7 +25,7 @@ class EpochLeapTest {
         voter.on(new RaftEvent.Asked(0, new RaftRequest.BeginEpoch(epoch, UNKNOWN_NODE)), 0);
         voter.on(new RaftEvent.Tick(), SETTINGS.fetchTimeoutMs());
 
-        assertThat(voter.leadership()).map(Leadership::epoch).contains(epoch + 1);
+        assertThat(voter.leadership()).map(LeaderState::epoch).contains(epoch + 1);
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class EpochLeapTest {
 
     private static Raft started(ReplicaKey self) {
         var voters = VoterSet.of(List.of(new Voter(VOTER, List.of())));
-        var raft = new Raft(self, voters, new SimulatedLog(), Election.NONE, SETTINGS, new SplittableRandom(1), 0);
+        var raft = new Raft(self, voters, new SimulatedLog(), ElectionState.NONE, SETTINGS, new SplittableRandom(1), 0);
         raft.start(0);
         return raft;
     }

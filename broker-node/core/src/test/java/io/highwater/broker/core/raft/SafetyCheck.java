@@ -14,12 +14,12 @@ final class SafetyCheck {
     /// By offset, the epoch in which it was committed: that may be later than its own.
     private final Map<Long, Integer> committedIn = new HashMap<>();
 
-    private final Map<Integer, Election> elections = new HashMap<>();
+    private final Map<Integer, ElectionState> elections = new HashMap<>();
     private final Map<Integer, Long> highWatermarks = new HashMap<>();
 
     /// No node forgets an epoch or gives a second vote in it.
-    void persisted(int node, Election election) {
-        Election before = elections.put(node, election);
+    void persisted(int node, ElectionState election) {
+        ElectionState before = elections.put(node, election);
         if (before == null) {
             return;
         }

@@ -13,7 +13,7 @@ final class SimulatedNode {
     private final SimulatedQuorum quorum;
     private final RandomGenerator random;
     SimulatedLog log = new SimulatedLog();
-    private Election onDisk = Election.NONE;
+    private ElectionState onDisk = ElectionState.NONE;
     private @Nullable Raft raft;
     private @Nullable Disk formerDisk;
     private boolean remembersDisks;
@@ -21,7 +21,7 @@ final class SimulatedNode {
     private long pausedUntilMs;
     private long nextTickMs = Long.MAX_VALUE;
 
-    private record Disk(ReplicaKey key, SimulatedLog log, Election election) {}
+    private record Disk(ReplicaKey key, SimulatedLog log, ElectionState election) {}
 
     SimulatedNode(ReplicaKey key, SimulatedQuorum quorum, RandomGenerator random) {
         this.key = key;
@@ -71,7 +71,7 @@ final class SimulatedNode {
     void changeDisk(Uuid newId, boolean prefersFormer) {
         Disk next = prefersFormer && formerDisk != null
                 ? formerDisk
-                : new Disk(new ReplicaKey(key.id(), newId), new SimulatedLog(), Election.NONE);
+                : new Disk(new ReplicaKey(key.id(), newId), new SimulatedLog(), ElectionState.NONE);
         formerDisk = new Disk(key, log, onDisk);
         key = next.key();
         log = next.log();
@@ -129,9 +129,9 @@ final class SimulatedNode {
 
     private void carryOut(RaftEffect effect) {
         switch (effect) {
-            case RaftEffect.Persist(Election election) -> {
+            case RaftEffect.Persist(ElectionState election) -> {
                 onDisk = quorum.forgetsVotes()
-                        ? new Election(election.epoch(), election.leaderId(), Optional.empty())
+                        ? new ElectionState(election.epoch(), election.leaderId(), Optional.empty())
                         : election;
                 quorum.check().persisted(key.id(), election);
             }

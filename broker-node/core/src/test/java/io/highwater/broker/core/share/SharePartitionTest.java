@@ -165,7 +165,7 @@ class SharePartitionTest {
 
     /// The ranges with their delivery counts.
     private String fetch(long session, int maxRecords, boolean isStrict) {
-        var demand = new Demand(session, maxRecords, isStrict);
+        var demand = new FetchBudget(session, maxRecords, isStrict);
         var acquired = new ArrayList<ShareFetchResponse.AcquiredRecords>();
         for (var base = share.nextOffset(1) / 10 * 10; !demand.isMet() && share.isInReach(base); base += 10) {
             share.acquire(base, base + 10, demand, acquired, nowMs);

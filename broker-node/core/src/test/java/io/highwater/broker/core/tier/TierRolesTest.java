@@ -83,9 +83,9 @@ class TierRolesTest {
         }
     }
 
-    private static List<RemoteSegment> segments(long from, long to) {
+    private static List<RemoteLogSegmentMetadata> segments(long from, long to) {
         return LongStream.iterate(from, base -> base < to, base -> base + 10)
-                .mapToObj(base -> new RemoteSegment(base, base + 10, 1, EPOCH - 1, 10, base, base))
+                .mapToObj(base -> new RemoteLogSegmentMetadata(base, base + 10, 1, EPOCH - 1, 10, base, base))
                 .toList();
     }
 

@@ -41,7 +41,7 @@ class TransactionCoordinatorTest {
         failOver();
 
         assertThat(writeMarkers())
-                .containsExactly(new Marker(new ProducerIdAndEpoch(last.id(), Short.MAX_VALUE), true, version));
+                .containsExactly(new TxnMarker(new ProducerIdAndEpoch(last.id(), Short.MAX_VALUE), true, version));
         assertThat(grant.producer().id()).isGreaterThan(last.id());
         assertThat(commit(last)).isEqualTo(grant);
         assertThat(add("id", last)).isEqualTo(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
@@ -60,7 +60,7 @@ class TransactionCoordinatorTest {
         coordinator.abortTimedOut("id", context());
 
         assertThat(writeMarkers())
-                .containsExactly(new Marker(new ProducerIdAndEpoch(last.id(), Short.MAX_VALUE), false, version));
+                .containsExactly(new TxnMarker(new ProducerIdAndEpoch(last.id(), Short.MAX_VALUE), false, version));
         assertThat(commit(last).error()).isNotEqualTo(ErrorCode.NONE);
         assertThat(init("id").producer().id()).isGreaterThan(last.id());
     }
@@ -186,7 +186,7 @@ class TransactionCoordinatorTest {
         return new TransactionCoordinator(SETTINGS, Usage.UNWATCHED, Usage.UNWATCHED, now -> now + clockAheadMs);
     }
 
-    private Grant init(String user, String id) {
+    private ProducerIdResult init(String user, String id) {
         return coordinator.initProducerId(id, user, ProducerIdAndEpoch.NONE, TIMEOUT_MS, context());
     }
 
@@ -198,7 +198,7 @@ class TransactionCoordinatorTest {
         return producer;
     }
 
-    private Grant init(String id) {
+    private ProducerIdResult init(String id) {
         return coordinator.initProducerId(id, ProducerIdAndEpoch.NONE, TIMEOUT_MS, context());
     }
 
@@ -206,7 +206,7 @@ class TransactionCoordinatorTest {
         return coordinator.addPartitions(id, producer, PARTITIONS, version, nowMs);
     }
 
-    private Grant commit(ProducerIdAndEpoch producer) {
+    private ProducerIdResult commit(ProducerIdAndEpoch producer) {
         return coordinator.end("id", producer, true, version, context());
     }
 
@@ -220,7 +220,7 @@ class TransactionCoordinatorTest {
                 .toList();
     }
 
-    private List<Marker> writeMarkers() {
+    private List<TxnMarker> writeMarkers() {
         var effects = coordinator.takeEffects();
         log.addAll(effects.records());
         effects.endings().forEach(ending -> coordinator.onMarkersWritten(ending.transactionalId(), nowMs));

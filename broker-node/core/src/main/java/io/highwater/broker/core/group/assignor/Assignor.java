@@ -25,14 +25,15 @@ public enum Assignor {
 
     /// The target of every member, by its id. Each subscribed partition is in exactly one. The same arguments give the
     /// same result.
-    public Map<String, SortedSet<Partition>> assign(List<Audience> audiences) {
+    public Map<String, SortedSet<Partition>> assign(List<SubscriptionGroup> subscriptionGroups) {
         var targets = new LinkedHashMap<String, SortedSet<Partition>>();
-        audiences.forEach(audience -> audience.members().forEach(member -> targets.put(member.id(), new TreeSet<>())));
+        subscriptionGroups.forEach(subscriptionGroup ->
+                subscriptionGroup.members().forEach(member -> targets.put(member.id(), new TreeSet<>())));
         BiConsumer<Partition, String> give = (partition, memberId) ->
                 Objects.requireNonNull(targets.get(memberId)).add(partition);
         switch (this) {
-            case UNIFORM -> new Uniform(audiences).assign(give);
-            case RANGE -> Ranges.assign(audiences, give);
+            case UNIFORM -> new UniformAssignor(subscriptionGroups).assign(give);
+            case RANGE -> RangeAssignor.assign(subscriptionGroups, give);
         }
         return targets;
     }

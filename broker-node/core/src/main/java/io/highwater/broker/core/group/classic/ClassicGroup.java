@@ -1,13 +1,13 @@
 package io.highwater.broker.core.group.classic;
 
 import io.highwater.broker.core.InvariantViolation;
-import io.highwater.broker.core.group.classic.GroupState.Dead;
-import io.highwater.broker.core.group.classic.GroupState.Empty;
-import io.highwater.broker.core.group.classic.GroupState.PreparingRebalance;
-import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Dead;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Empty;
+import io.highwater.broker.core.group.classic.ClassicGroupState.PreparingRebalance;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Stable;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.group.state.Deadline;
 import io.highwater.broker.core.group.state.Effects;
-import io.highwater.broker.core.group.state.Entry;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.GroupKind;
 import io.highwater.broker.core.group.state.GroupLog;
@@ -45,7 +45,7 @@ public final class ClassicGroup implements GroupKind {
     private final Map<String, String> staticMembers = new LinkedHashMap<>();
     private final Set<String> pendingJoins = new LinkedHashSet<>();
     private final Set<String> pendingSyncs = new LinkedHashSet<>();
-    private GroupState state = new Empty();
+    private ClassicGroupState state = new Empty();
     private long stateSinceMs;
     private int generation;
     private @Nullable String protocolType;
@@ -99,7 +99,7 @@ public final class ClassicGroup implements GroupKind {
         return group.log();
     }
 
-    GroupState state() {
+    ClassicGroupState state() {
         return state;
     }
 
@@ -108,14 +108,14 @@ public final class ClassicGroup implements GroupKind {
         return stateSinceMs;
     }
 
-    void become(GroupState newState, long nowMs) {
+    void become(ClassicGroupState newState, long nowMs) {
         membersChanged();
         state = newState;
         stateSinceMs = effects.timestampMs(nowMs);
     }
 
     /// Replaces what is known in the current state without leaving it.
-    void amend(GroupState sameState) {
+    void amend(ClassicGroupState sameState) {
         state = sameState;
     }
 
@@ -377,7 +377,7 @@ public final class ClassicGroup implements GroupKind {
         pendingSyncs.clear();
         protocol = members.isEmpty() ? null : selectProtocol();
         subscribedTopics = readSubscriptions();
-        become(members.isEmpty() ? new Empty() : new GroupState.CompletingRebalance(false), nowMs);
+        become(members.isEmpty() ? new Empty() : new ClassicGroupState.CompletingRebalance(false), nowMs);
     }
 
     /// Takes what a record in the log says; the members are added afterwards.
@@ -475,7 +475,7 @@ public final class ClassicGroup implements GroupKind {
         }
         // While members join they may still commit what they read before; once a new generation exists they may not.
         // A transaction may: the next owner of the partition waits for its end.
-        return state instanceof GroupState.CompletingRebalance && !isTransactional
+        return state instanceof ClassicGroupState.CompletingRebalance && !isTransactional
                 ? ErrorCode.REBALANCE_IN_PROGRESS
                 : ErrorCode.NONE;
     }
@@ -521,7 +521,7 @@ public final class ClassicGroup implements GroupKind {
     }
 
     @Override
-    public List<Entry> tombstones() {
+    public List<CoordinatorRecord> tombstones() {
         return List.of(ClassicRecords.tombstone(id()));
     }
 

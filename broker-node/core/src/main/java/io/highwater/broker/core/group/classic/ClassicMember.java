@@ -27,8 +27,8 @@ public final class ClassicMember {
     private List<JoinGroupRequestProtocol> protocols;
     private byte[] assignment = NO_ASSIGNMENT;
     private boolean isNew;
-    private @Nullable Waiting join;
-    private @Nullable Waiting sync;
+    private @Nullable PendingRequest join;
+    private @Nullable PendingRequest sync;
 
     public ClassicMember(
             String id,
@@ -141,28 +141,28 @@ public final class ClassicMember {
     }
 
     /// Notes a waiting join and returns the one it replaces.
-    Optional<Waiting> awaitJoin(Waiting request) {
+    Optional<PendingRequest> awaitJoin(PendingRequest request) {
         var replaced = Optional.ofNullable(join);
         join = request;
         return replaced;
     }
 
     /// Notes a waiting sync and returns the one it replaces.
-    Optional<Waiting> awaitSync(Waiting request) {
+    Optional<PendingRequest> awaitSync(PendingRequest request) {
         var replaced = Optional.ofNullable(sync);
         sync = request;
         return replaced;
     }
 
     /// Takes the waiting join out, to be answered.
-    Optional<Waiting> takeJoin() {
+    Optional<PendingRequest> takeJoin() {
         var waiting = Optional.ofNullable(join);
         join = null;
         return waiting;
     }
 
     /// Takes the waiting sync out, to be answered.
-    Optional<Waiting> takeSync() {
+    Optional<PendingRequest> takeSync() {
         var waiting = Optional.ofNullable(sync);
         sync = null;
         return waiting;

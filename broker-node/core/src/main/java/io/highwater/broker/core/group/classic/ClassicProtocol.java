@@ -76,7 +76,7 @@ public final class ClassicProtocol {
                 .groupState(group.state().displayName())
                 .protocolType(group.protocolType().orElse(""));
         // Metadata belongs to the protocol that was chosen; between generations there is none.
-        var isStable = group.state() instanceof GroupState.Stable;
+        var isStable = group.state() instanceof ClassicGroupState.Stable;
         if (isStable) {
             described.protocolData(group.protocol().orElse(""));
         }

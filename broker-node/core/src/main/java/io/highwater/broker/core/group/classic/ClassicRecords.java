@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.protocol.coordinator.GroupMetadataKey;
 import io.highwater.broker.protocol.coordinator.GroupMetadataValue;
 import io.highwater.broker.protocol.coordinator.GroupMetadataValue.MemberMetadata;
@@ -13,7 +13,7 @@ final class ClassicRecords {
     private ClassicRecords() {}
 
     /// The group as it is now, with these assignments; a member without one gets an empty one.
-    static Entry metadata(ClassicGroup group, Map<String, byte[]> assignments) {
+    static CoordinatorRecord metadata(ClassicGroup group, Map<String, byte[]> assignments) {
         var members = group.members().stream()
                 .map(member -> new MemberMetadata()
                         .memberId(member.id())
@@ -32,11 +32,11 @@ final class ClassicRecords {
                 .leader(group.leader().orElse(null))
                 .currentStateTimestamp(group.stateSinceMs())
                 .members(members);
-        return new Entry(new GroupMetadataKey().group(group.id()), value);
+        return new CoordinatorRecord(new GroupMetadataKey().group(group.id()), value);
     }
 
-    static Entry tombstone(String groupId) {
-        return Entry.tombstone(new GroupMetadataKey().group(groupId));
+    static CoordinatorRecord tombstone(String groupId) {
+        return CoordinatorRecord.tombstone(new GroupMetadataKey().group(groupId));
     }
 
     /// Fills a group without members.

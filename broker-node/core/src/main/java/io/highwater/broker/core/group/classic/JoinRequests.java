@@ -1,11 +1,11 @@
 package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.classic.GroupState.AwaitingJoins;
-import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.classic.GroupState.Dead;
-import io.highwater.broker.core.group.classic.GroupState.Empty;
-import io.highwater.broker.core.group.classic.GroupState.GatheringMembers;
-import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.classic.ClassicGroupState.AwaitingJoins;
+import io.highwater.broker.core.group.classic.ClassicGroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Dead;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Empty;
+import io.highwater.broker.core.group.classic.ClassicGroupState.GatheringMembers;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Stable;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.group.state.Effects;
 import io.highwater.broker.core.group.state.Groups;
@@ -168,7 +168,7 @@ final class JoinRequests {
             return;
         }
         var member = ClassicMember.joining(memberId, request, caller);
-        member.awaitJoin(Waiting.of(caller));
+        member.awaitJoin(PendingRequest.of(caller));
         rebalance.memberCame(group);
         group.add(member, request.protocolType());
         rebalance.startSession(group, memberId, settings.newMemberJoinTimeoutMs(), nowMs);
@@ -234,7 +234,7 @@ final class JoinRequests {
                 request.protocols(),
                 ClassicMember.rebalanceTimeoutMs(request, caller.version()),
                 request.sessionTimeoutMs());
-        member.awaitJoin(Waiting.of(caller))
+        member.awaitJoin(PendingRequest.of(caller))
                 .ifPresent(repeated -> effects.reply(
                         repeated.token(),
                         JoinReplies.refusal(member.id(), ErrorCode.REBALANCE_IN_PROGRESS, repeated.version())));

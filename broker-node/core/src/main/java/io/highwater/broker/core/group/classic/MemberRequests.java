@@ -1,10 +1,10 @@
 package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.classic.GroupState.Dead;
-import io.highwater.broker.core.group.classic.GroupState.Empty;
-import io.highwater.broker.core.group.classic.GroupState.PreparingRebalance;
-import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.classic.ClassicGroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Dead;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Empty;
+import io.highwater.broker.core.group.classic.ClassicGroupState.PreparingRebalance;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Stable;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.group.state.Effects;
 import io.highwater.broker.core.group.state.Groups;

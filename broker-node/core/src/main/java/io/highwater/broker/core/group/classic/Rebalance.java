@@ -1,11 +1,11 @@
 package io.highwater.broker.core.group.classic;
 
-import io.highwater.broker.core.group.classic.GroupState.AwaitingJoins;
-import io.highwater.broker.core.group.classic.GroupState.CompletingRebalance;
-import io.highwater.broker.core.group.classic.GroupState.Dead;
-import io.highwater.broker.core.group.classic.GroupState.Empty;
-import io.highwater.broker.core.group.classic.GroupState.GatheringMembers;
-import io.highwater.broker.core.group.classic.GroupState.Stable;
+import io.highwater.broker.core.group.classic.ClassicGroupState.AwaitingJoins;
+import io.highwater.broker.core.group.classic.ClassicGroupState.CompletingRebalance;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Dead;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Empty;
+import io.highwater.broker.core.group.classic.ClassicGroupState.GatheringMembers;
+import io.highwater.broker.core.group.classic.ClassicGroupState.Stable;
 import io.highwater.broker.core.group.state.Deadline;
 import io.highwater.broker.core.group.state.Effects;
 import io.highwater.broker.protocol.ErrorCode;
@@ -229,7 +229,7 @@ final class Rebalance {
         old.takeSync().ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.FENCED_INSTANCE_ID)));
     }
 
-    private static JoinGroupResponse fencedJoin(ClassicMember old, Waiting waiting) {
+    private static JoinGroupResponse fencedJoin(ClassicMember old, PendingRequest waiting) {
         return JoinReplies.refusal(old.id(), ErrorCode.FENCED_INSTANCE_ID, waiting.version());
     }
 

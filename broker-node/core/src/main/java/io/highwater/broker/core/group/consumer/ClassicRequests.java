@@ -6,11 +6,11 @@ import io.highwater.broker.core.group.classic.ClassicMember;
 import io.highwater.broker.core.group.classic.ClassicProtocol;
 import io.highwater.broker.core.group.classic.JoinReplies;
 import io.highwater.broker.core.group.classic.LeaveReplies;
-import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.membership.Member;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Refusal;
-import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.membership.MembershipState;
+import io.highwater.broker.core.group.membership.ReportedAssignment;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
@@ -36,16 +36,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Steps 2 and 3 are each due within the member's rebalance timeout.
 public final class ClassicRequests {
-    private final Surroundings around;
+    private final ConsumerGroupContext around;
     private final ClassicProtocol classic;
     private final Migration migration;
-    private final Embedded embedded;
+    private final EmbeddedProtocol embedded;
 
-    ClassicRequests(Surroundings around, ClassicProtocol classic, Migration migration) {
+    ClassicRequests(ConsumerGroupContext around, ClassicProtocol classic, Migration migration) {
         this.around = around;
         this.classic = classic;
         this.migration = migration;
-        this.embedded = new Embedded(around.topics());
+        this.embedded = new EmbeddedProtocol(around.topics());
     }
 
     // ---- JoinGroup
@@ -64,8 +64,9 @@ public final class ClassicRequests {
     }
 
     private void join(ConsumerGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
-        var protocols = new Subscriber.Classic(request.sessionTimeoutMs(), List.copyOf(request.protocols()));
-        var subscription = Embedded.subscription(protocols).orElse(null);
+        var protocols =
+                new ConsumerMemberMetadata.Classic(request.sessionTimeoutMs(), List.copyOf(request.protocols()));
+        var subscription = EmbeddedProtocol.subscription(protocols).orElse(null);
         if (subscription == null || !supports(group, request, protocols)) {
             refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
             return;
@@ -73,7 +74,7 @@ public final class ClassicRequests {
         var instanceId = request.groupInstanceId();
         var isStranger = request.memberId().isEmpty();
         var memberId = isStranger ? around.newMemberId() : request.memberId();
-        var details = Subscriber.ofClassic(
+        var details = ConsumerMemberMetadata.ofClassic(
                 instanceId,
                 caller.clientId(),
                 caller.clientHost(),
@@ -81,7 +82,7 @@ public final class ClassicRequests {
                 protocols,
                 subscription);
         var refusal = (isStranger || instanceId == null
-                        ? Optional.<Refusal>empty()
+                        ? Optional.<HeartbeatError>empty()
                         : group.membership().checkIdentity(memberId, instanceId))
                 .or(() -> group.checkRoom(memberId, details));
         if (refusal.isPresent()) {
@@ -89,16 +90,18 @@ public final class ClassicRequests {
         } else if (JoinReplies.requiresMemberId(request, caller.version())) {
             refuse(memberId, ErrorCode.MEMBER_ID_REQUIRED, caller);
         } else {
-            var epoch = group.roster()
+            var epoch = group.membershipState()
                     .member(memberId)
                     .map(known -> known.progress().epoch())
-                    .orElse(Progress.JOIN);
-            var member = group.advance(memberId, details, new Claim<>(epoch, embedded.owned(subscription)), nowMs);
+                    .orElse(CurrentAssignment.JOIN);
+            var member = group.advance(
+                    memberId, details, new ReportedAssignment<>(epoch, embedded.owned(subscription)), nowMs);
             welcome(group, member, request, caller, nowMs);
         }
     }
 
-    private static boolean supports(ConsumerGroup group, JoinGroupRequest request, Subscriber.Classic protocols) {
+    private static boolean supports(
+            ConsumerGroup group, JoinGroupRequest request, ConsumerMemberMetadata.Classic protocols) {
         return group.settings().migration() != ConsumerSettings.MigrationPolicy.DISABLED
                 && request.protocolType().equals(ClassicGroup.CONSUMER)
                 && group.subscriptions().classicMembersShareAny(protocols.names());
@@ -106,7 +109,7 @@ public final class ClassicRequests {
 
     private void welcome(
             ConsumerGroup group,
-            Member<Subscriber, Partition> member,
+            Member<ConsumerMemberMetadata, Partition> member,
             JoinGroupRequest request,
             Caller caller,
             long nowMs) {
@@ -140,7 +143,8 @@ public final class ClassicRequests {
     public void onSyncGroup(ConsumerGroup group, SyncGroupRequest request, Caller caller, long nowMs) {
         var error = check(group, request.memberId(), request.groupInstanceId(), request.generationId());
         if (error == ErrorCode.NONE) {
-            error = sync(group, group.roster().member(request.memberId()).orElseThrow(), request, caller, nowMs);
+            error = sync(
+                    group, group.membershipState().member(request.memberId()).orElseThrow(), request, caller, nowMs);
         }
         if (error != ErrorCode.NONE) {
             around.effects().reply(caller.token(), new SyncGroupResponse().errorCode(error.code()));
@@ -149,7 +153,7 @@ public final class ClassicRequests {
 
     private ErrorCode sync(
             ConsumerGroup group,
-            Member<Subscriber, Partition> member,
+            Member<ConsumerMemberMetadata, Partition> member,
             SyncGroupRequest request,
             Caller caller,
             long nowMs) {
@@ -159,7 +163,8 @@ public final class ClassicRequests {
             return ErrorCode.INCONSISTENT_GROUP_PROTOCOL;
         }
         var progress = member.progress();
-        if (progress.epoch() < group.roster().targetEpoch() && progress.state() != Progress.State.UNREVOKED) {
+        if (progress.epoch() < group.membershipState().targetEpoch()
+                && progress.state() != CurrentAssignment.State.UNREVOKED) {
             group.membership().demand(member, nowMs);
             return ErrorCode.REBALANCE_IN_PROGRESS;
         }
@@ -187,14 +192,14 @@ public final class ClassicRequests {
     public void onHeartbeat(ConsumerGroup group, HeartbeatRequest request, Caller caller, long nowMs) {
         var error = check(group, request.memberId(), request.groupInstanceId(), request.generationId());
         if (error == ErrorCode.NONE) {
-            var member = group.roster().member(request.memberId()).orElseThrow();
+            var member = group.membershipState().member(request.memberId()).orElseThrow();
             group.planner().plan(group.settings(), nowMs);
             group.membership()
                     .extendSession(
                             member,
                             Objects.requireNonNull(member.details().classic()).sessionTimeoutMs(),
                             nowMs);
-            if (hasStepToTake(group.roster(), member)) {
+            if (hasStepToTake(group.membershipState(), member)) {
                 group.membership().demand(member, nowMs);
                 error = ErrorCode.REBALANCE_IN_PROGRESS;
             }
@@ -202,17 +207,19 @@ public final class ClassicRequests {
         around.effects().reply(caller.token(), new HeartbeatResponse().errorCode(error.code()));
     }
 
-    private static boolean hasStepToTake(Roster<Subscriber, Partition> roster, Member<Subscriber, Partition> member) {
+    private static boolean hasStepToTake(
+            MembershipState<ConsumerMemberMetadata, Partition> membershipState,
+            Member<ConsumerMemberMetadata, Partition> member) {
         var progress = member.progress();
-        return progress.epoch() < roster.targetEpoch()
+        return progress.epoch() < membershipState.targetEpoch()
                 || switch (progress.state()) {
                     case STABLE -> false;
                     case UNREVOKED -> true;
                     // Each rebalance interrupts it, so it waits until it can have everything.
                     case UNRELEASED ->
-                        roster.target(member.id()).stream()
-                                .allMatch(partition ->
-                                        progress.assigned().containsKey(partition) || roster.isFree(partition));
+                        membershipState.target(member.id()).stream()
+                                .allMatch(partition -> progress.assigned().containsKey(partition)
+                                        || membershipState.isFree(partition));
                 };
     }
 
@@ -221,7 +228,7 @@ public final class ClassicRequests {
         if (refusal.isPresent()) {
             return refusal.get().error();
         }
-        var member = group.roster().member(memberId).orElseThrow();
+        var member = group.membershipState().member(memberId).orElseThrow();
         if (!member.details().isClassic()) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
@@ -233,18 +240,21 @@ public final class ClassicRequests {
     /// Administrators remove members of both protocols with it.
     public void onLeaveGroup(ConsumerGroup group, LeaveGroupRequest request, Caller caller, long nowMs) {
         var results = new ArrayList<LeaveGroupResponse.MemberResponse>();
-        var leaving = new LinkedHashSet<Member<Subscriber, Partition>>();
+        var leaving = new LinkedHashSet<Member<ConsumerMemberMetadata, Partition>>();
         for (var identity : LeaveReplies.leaving(request, caller.version())) {
             var instanceId = identity.groupInstanceId();
             var memberId = identity.memberId().isEmpty()
-                    ? group.roster().staticMember(instanceId).map(Member::id).orElse("")
+                    ? group.membershipState()
+                            .staticMember(instanceId)
+                            .map(Member::id)
+                            .orElse("")
                     : identity.memberId();
             var error = group.membership()
                     .checkIdentity(memberId, instanceId)
-                    .map(Refusal::error)
+                    .map(HeartbeatError::error)
                     .orElse(ErrorCode.NONE);
             if (error == ErrorCode.NONE) {
-                leaving.add(group.roster().member(memberId).orElseThrow());
+                leaving.add(group.membershipState().member(memberId).orElseThrow());
             }
             results.add(LeaveReplies.result(identity, error));
         }

@@ -2,13 +2,13 @@ package io.highwater.broker.core.group.consumer;
 
 import io.highwater.broker.core.group.assignor.Partition;
 import io.highwater.broker.core.group.classic.ClassicGroup;
-import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.membership.Member;
 import io.highwater.broker.core.group.membership.Membership;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Refusal;
-import io.highwater.broker.core.group.membership.Roster;
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.membership.MembershipState;
+import io.highwater.broker.core.group.membership.ReportedAssignment;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.GroupKind;
 import io.highwater.broker.core.group.state.Topic;
@@ -36,21 +36,21 @@ public final class ConsumerGroup implements GroupKind {
     private static final short COMMIT_WITH_EPOCH = 9;
 
     private final Group group;
-    private final Surroundings around;
+    private final ConsumerGroupContext around;
     private final Subscriptions subscriptions = new Subscriptions();
     private final ConsumerRecords records;
-    private final Roster<Subscriber, Partition> roster;
-    private final Membership<Subscriber, Partition> membership;
-    private final Planner planner;
+    private final MembershipState<ConsumerMemberMetadata, Partition> membershipState;
+    private final Membership<ConsumerMemberMetadata, Partition> membership;
+    private final TargetAssignmentBuilder planner;
     private boolean isDead;
 
-    ConsumerGroup(Group group, Surroundings around) {
+    ConsumerGroup(Group group, ConsumerGroupContext around) {
         this.group = group;
         this.around = around;
         this.records = new ConsumerRecords(group.id());
-        this.roster = new Roster<>(group, subscriptions);
-        this.membership = new Membership<>(group, roster, records, around.effects());
-        this.planner = new Planner(group, roster, membership, subscriptions, around);
+        this.membershipState = new MembershipState<>(group, subscriptions);
+        this.membership = new Membership<>(group, membershipState, records, around.effects());
+        this.planner = new TargetAssignmentBuilder(group, membershipState, membership, subscriptions, around);
     }
 
     // ---- its parts
@@ -59,11 +59,11 @@ public final class ConsumerGroup implements GroupKind {
         return group;
     }
 
-    Roster<Subscriber, Partition> roster() {
-        return roster;
+    MembershipState<ConsumerMemberMetadata, Partition> membershipState() {
+        return membershipState;
     }
 
-    Membership<Subscriber, Partition> membership() {
+    Membership<ConsumerMemberMetadata, Partition> membership() {
         return membership;
     }
 
@@ -71,7 +71,7 @@ public final class ConsumerGroup implements GroupKind {
         return subscriptions;
     }
 
-    Planner planner() {
+    TargetAssignmentBuilder planner() {
         return planner;
     }
 
@@ -94,18 +94,18 @@ public final class ConsumerGroup implements GroupKind {
 
     @Override
     public long bytes() {
-        return BYTES + roster.bytes() + subscriptions.bytes() + planner.bytes();
+        return BYTES + membershipState.bytes() + subscriptions.bytes() + planner.bytes();
     }
 
     // ---- what members of both protocols do
 
     /// The member with this identity, or the static one whose place it would take.
-    Optional<Member<Subscriber, Partition>> find(String memberId, @Nullable String instanceId) {
-        return roster.staticMember(instanceId).or(() -> roster.member(memberId));
+    Optional<Member<ConsumerMemberMetadata, Partition>> find(String memberId, @Nullable String instanceId) {
+        return membershipState.staticMember(instanceId).or(() -> membershipState.member(memberId));
     }
 
     /// Whether there is room for a new member, or for other details of a known one.
-    Optional<Refusal> checkRoom(String memberId, Subscriber details) {
+    Optional<HeartbeatError> checkRoom(String memberId, ConsumerMemberMetadata details) {
         var known = find(memberId, details.instanceId());
         if (known.isPresent()
                 && known.get().id().equals(memberId)
@@ -113,17 +113,17 @@ public final class ConsumerGroup implements GroupKind {
             return Optional.empty();
         }
         var maxSize = settings().maxSize();
-        if (known.isEmpty() && roster.size() >= maxSize) {
-            return Refusal.of(
+        if (known.isEmpty() && membershipState.size() >= maxSize) {
+            return HeartbeatError.of(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "The consumer group has reached its maximum capacity of %s members.".formatted(maxSize));
         }
         if (group.log().isFailing()) {
             group.log().retry();
-            return Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator cannot write to its log.");
+            return HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator cannot write to its log.");
         }
-        var growth = roster.bytes(memberId, details)
-                - known.map(member -> roster.bytes(member.id(), member.details()))
+        var growth = membershipState.bytes(memberId, details)
+                - known.map(member -> membershipState.bytes(member.id(), member.details()))
                         .orElse(0L)
                 + subscriptions.growth(details.topics())
                 + planner.growth(details.topics())
@@ -133,8 +133,8 @@ public final class ConsumerGroup implements GroupKind {
         }
         // A classic member grows by merely joining again, which must not end it.
         return known.isPresent() && details.isClassic()
-                ? Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, Refusal.NO_MEMORY.message())
-                : Optional.of(Refusal.NO_MEMORY);
+                ? HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, HeartbeatError.NO_MEMORY.message())
+                : Optional.of(HeartbeatError.NO_MEMORY);
     }
 
     /// False while it is only a draft of what a group of another kind would become.
@@ -143,9 +143,10 @@ public final class ConsumerGroup implements GroupKind {
     }
 
     /// Takes a member's details and claim, and brings the group and the member as far as they can get.
-    Member<Subscriber, Partition> advance(String memberId, Subscriber details, Claim<Partition> claim, long nowMs) {
-        var before = find(memberId, details.instanceId()).map(Member::details).orElse(Subscriber.BLANK);
-        var namesake = roster.member(memberId).map(Member::details).orElse(Subscriber.BLANK);
+    Member<ConsumerMemberMetadata, Partition> advance(
+            String memberId, ConsumerMemberMetadata details, ReportedAssignment<Partition> claim, long nowMs) {
+        var before = find(memberId, details.instanceId()).map(Member::details).orElse(ConsumerMemberMetadata.BLANK);
+        var namesake = membershipState.member(memberId).map(Member::details).orElse(ConsumerMemberMetadata.BLANK);
         var member = membership.put(memberId, details);
         planner.dropIfUnused(namesake.regex());
         planner.onChange(before, details, nowMs);
@@ -159,12 +160,12 @@ public final class ConsumerGroup implements GroupKind {
     }
 
     /// Whether nothing is about to change for a member.
-    boolean isSettled(Member<Subscriber, Partition> member) {
-        return !roster.needsTarget() && member.progress().hasReached(roster.targetEpoch());
+    boolean isSettled(Member<ConsumerMemberMetadata, Partition> member) {
+        return !membershipState.needsTarget() && member.progress().hasReached(membershipState.targetEpoch());
     }
 
     /// Members have left or timed out.
-    void remove(Collection<Member<Subscriber, Partition>> members, long nowMs) {
+    void remove(Collection<Member<ConsumerMemberMetadata, Partition>> members, long nowMs) {
         for (var member : members) {
             membership.remove(member);
             planner.dropIfUnused(member.details().regex());
@@ -181,7 +182,7 @@ public final class ConsumerGroup implements GroupKind {
         membership.startDeadlines(details -> sessionTimeoutMs(details, settings), nowMs);
     }
 
-    private static int sessionTimeoutMs(Subscriber member, ConsumerSettings settings) {
+    private static int sessionTimeoutMs(ConsumerMemberMetadata member, ConsumerSettings settings) {
         return member.classic() == null
                 ? settings.sessionTimeoutMs()
                 : member.classic().sessionTimeoutMs();
@@ -196,7 +197,7 @@ public final class ConsumerGroup implements GroupKind {
         if ((epoch < 0 && isEmpty()) || (namesNoMember && isTransactional)) {
             return ErrorCode.NONE;
         }
-        var member = roster.member(request.memberId()).orElse(null);
+        var member = membershipState.member(request.memberId()).orElse(null);
         if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
@@ -212,7 +213,7 @@ public final class ConsumerGroup implements GroupKind {
     }
 
     /// A commit that a heartbeat has overtaken is good for the partitions that have not changed hands (KIP-1251).
-    private boolean holdsAllSince(Progress<Partition> progress, OffsetCommitRequest request) {
+    private boolean holdsAllSince(CurrentAssignment<Partition> progress, OffsetCommitRequest request) {
         return request.topics().stream().allMatch(topic -> {
             var id = around.topics().named(topic.name()).map(Topic::id).orElse(Uuid.ZERO);
             return topic.partitions().stream()
@@ -227,7 +228,7 @@ public final class ConsumerGroup implements GroupKind {
         if (id.isEmpty() && memberEpoch < 0) {
             return ErrorCode.NONE;
         }
-        var member = roster.member(id).orElse(null);
+        var member = membershipState.member(id).orElse(null);
         if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
@@ -255,14 +256,15 @@ public final class ConsumerGroup implements GroupKind {
     /// As in a classic group, offsets outlive the last member by the retention time.
     @Override
     public OptionalLong retentionBaseMs(long commitTimestampMs) {
-        return OptionalLong.of(isEmpty() ? Math.max(commitTimestampMs, roster.assignedAtMs()) : commitTimestampMs);
+        return OptionalLong.of(
+                isEmpty() ? Math.max(commitTimestampMs, membershipState.assignedAtMs()) : commitTimestampMs);
     }
 
     // ---- the end
 
     @Override
     public boolean isEmpty() {
-        return roster.size() == 0;
+        return membershipState.size() == 0;
     }
 
     @Override
@@ -276,7 +278,7 @@ public final class ConsumerGroup implements GroupKind {
     }
 
     @Override
-    public List<Entry> tombstones() {
+    public List<CoordinatorRecord> tombstones() {
         var tombstones = new ArrayList<>(membership.tombstones());
         subscriptions.resolvedRegexes().forEach(regex -> tombstones.add(records.regexTombstone(regex)));
         tombstones.addAll(records.groupTombstones());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: KIP-848; KIP-1082 (member ids), KIP-1099 (member type), KIP-1251 (epochs of partitions).
 public final class ConsumerProtocol {
-    private final Surroundings around;
+    private final ConsumerGroupContext around;
     private final Migration migration;
     private final Heartbeats heartbeats;
     private final ClassicRequests classicRequests;
@@ -32,7 +32,7 @@ public final class ConsumerProtocol {
             Groups groups,
             Effects effects,
             ClassicProtocol classic) {
-        this.around = new Surroundings(groups, effects, topics, settings, random);
+        this.around = new ConsumerGroupContext(groups, effects, topics, settings, random);
         this.migration = new Migration(around, classic);
         this.heartbeats = new Heartbeats(around, migration);
         this.classicRequests = new ClassicRequests(around, classic, migration);
@@ -53,7 +53,7 @@ public final class ConsumerProtocol {
 
     /// A member's regular expression, if its topics must be found or found again.
     public Optional<String> regexToResolve(ConsumerGroup group, String memberId, long nowMs) {
-        return group.roster()
+        return group.membershipState()
                 .member(memberId)
                 .map(member -> member.details().regex())
                 .filter(regex -> group.planner().needsResolving(regex, nowMs));
@@ -68,7 +68,7 @@ public final class ConsumerProtocol {
 
     /// A member has been silent for its session timeout, or has not acted within its rebalance timeout.
     public void onTimeout(ConsumerGroup group, String memberId, long nowMs) {
-        group.roster().member(memberId).ifPresent(member -> {
+        group.membershipState().member(memberId).ifPresent(member -> {
             group.remove(List.of(member), nowMs);
             migration.downgradeIfAllAreClassic(group, nowMs);
         });

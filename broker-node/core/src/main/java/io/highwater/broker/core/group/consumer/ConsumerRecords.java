@@ -1,9 +1,9 @@
 package io.highwater.broker.core.group.consumer;
 
 import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
 import io.highwater.broker.core.group.membership.MemberRecords;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupMemberMetadataKey;
@@ -23,17 +23,17 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /// The records of one consumer group, in Apache Kafka's format. [ConsumerReplay] reads them.
-record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Partition> {
+record ConsumerRecords(String groupId) implements MemberRecords<ConsumerMemberMetadata, Partition> {
     @Override
-    public Entry groupEpoch(int epoch, long metadataHash) {
-        return new Entry(
+    public CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
+        return new CoordinatorRecord(
                 new ConsumerGroupMetadataKey().groupId(groupId),
                 new ConsumerGroupMetadataValue().epoch(epoch).metadataHash(metadataHash));
     }
 
     @Override
-    public Entry targetEpoch(int epoch, long assignedAtMs) {
-        return new Entry(
+    public CoordinatorRecord targetEpoch(int epoch, long assignedAtMs) {
+        return new CoordinatorRecord(
                 new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId),
                 new ConsumerGroupTargetAssignmentMetadataValue()
                         .assignmentEpoch(epoch)
@@ -41,10 +41,10 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
     }
 
     @Override
-    public Entry details(String memberId, @Nullable Subscriber details) {
+    public CoordinatorRecord details(String memberId, @Nullable ConsumerMemberMetadata details) {
         var key = new ConsumerGroupMemberMetadataKey().groupId(groupId).memberId(memberId);
         if (details == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
         var value = new ConsumerGroupMemberMetadataValue()
                 .instanceId(details.instanceId())
@@ -56,10 +56,11 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
                 .rebalanceTimeoutMs(details.rebalanceTimeoutMs())
                 .serverAssignor(details.assignor())
                 .classicMemberMetadata(details.classic() == null ? null : classic(details.classic()));
-        return new Entry(key, value);
+        return new CoordinatorRecord(key, value);
     }
 
-    private static ConsumerGroupMemberMetadataValue.ClassicMemberMetadata classic(Subscriber.Classic classic) {
+    private static ConsumerGroupMemberMetadataValue.ClassicMemberMetadata classic(
+            ConsumerMemberMetadata.Classic classic) {
         return new ConsumerGroupMemberMetadataValue.ClassicMemberMetadata()
                 .sessionTimeoutMs(classic.sessionTimeoutMs())
                 .supportedProtocols(classic.protocols().stream()
@@ -70,24 +71,24 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
     }
 
     @Override
-    public Entry target(String memberId, @Nullable SortedSet<Partition> target) {
+    public CoordinatorRecord target(String memberId, @Nullable SortedSet<Partition> target) {
         var key = new ConsumerGroupTargetAssignmentMemberKey().groupId(groupId).memberId(memberId);
         if (target == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
         var topics = Partition.byTopic(
                 target,
                 (id, indexes) -> new ConsumerGroupTargetAssignmentMemberValue.TopicPartition()
                         .topicId(id)
                         .partitions(indexes));
-        return new Entry(key, new ConsumerGroupTargetAssignmentMemberValue().topicPartitions(topics));
+        return new CoordinatorRecord(key, new ConsumerGroupTargetAssignmentMemberValue().topicPartitions(topics));
     }
 
     @Override
-    public Entry progress(String memberId, @Nullable Progress<Partition> progress) {
+    public CoordinatorRecord progress(String memberId, @Nullable CurrentAssignment<Partition> progress) {
         var key = new ConsumerGroupCurrentMemberAssignmentKey().groupId(groupId).memberId(memberId);
         if (progress == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
         var value = new ConsumerGroupCurrentMemberAssignmentValue()
                 .memberEpoch(progress.epoch())
@@ -95,7 +96,7 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
                 .state(progress.state().code())
                 .assignedPartitions(withEpochs(progress.assigned()))
                 .partitionsPendingRevocation(withEpochs(progress.revoking()));
-        return new Entry(key, value);
+        return new CoordinatorRecord(key, value);
     }
 
     private static List<ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions> withEpochs(
@@ -111,14 +112,14 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
     }
 
     /// Without a version: each coordinator resolves a regular expression anew after it was loaded.
-    Entry regex(String regex, List<String> topics, long nowMs) {
-        return new Entry(
+    CoordinatorRecord regex(String regex, List<String> topics, long nowMs) {
+        return new CoordinatorRecord(
                 regexKey(regex),
                 new ConsumerGroupRegularExpressionValue().topics(topics).timestamp(nowMs));
     }
 
-    Entry regexTombstone(String regex) {
-        return Entry.tombstone(regexKey(regex));
+    CoordinatorRecord regexTombstone(String regex) {
+        return CoordinatorRecord.tombstone(regexKey(regex));
     }
 
     private ConsumerGroupRegularExpressionKey regexKey(String regex) {
@@ -126,10 +127,10 @@ record ConsumerRecords(String groupId) implements MemberRecords<Subscriber, Part
     }
 
     /// What follows the tombstones of the members. Apache Kafka 4.0 may have written the partition counts.
-    List<Entry> groupTombstones() {
+    List<CoordinatorRecord> groupTombstones() {
         return List.of(
-                Entry.tombstone(new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId)),
-                Entry.tombstone(new ConsumerGroupPartitionMetadataKey().groupId(groupId)),
-                Entry.tombstone(new ConsumerGroupMetadataKey().groupId(groupId)));
+                CoordinatorRecord.tombstone(new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId)),
+                CoordinatorRecord.tombstone(new ConsumerGroupPartitionMetadataKey().groupId(groupId)),
+                CoordinatorRecord.tombstone(new ConsumerGroupMetadataKey().groupId(groupId)));
     }
 }

@@ -1,8 +1,8 @@
 package io.highwater.broker.core.group.consumer;
 
 import io.highwater.broker.core.group.assignor.Partition;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.MembershipState;
 import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.highwater.broker.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Rebuilds consumer groups from their records. Compaction leaves the last record of each key, so any of them may come
 /// first, and a tombstone may come for what was never seen.
-record ConsumerReplay(Surroundings around) {
+record ConsumerReplay(ConsumerGroupContext around) {
     /// @param value null for a tombstone
     void apply(Message key, @Nullable Message value, String owner) {
         Function<String, Optional<ConsumerGroup>> group = groupId -> value == null
@@ -39,11 +39,11 @@ record ConsumerReplay(Surroundings around) {
             case ConsumerGroupTargetAssignmentMetadataKey of ->
                 group.apply(of.groupId()).ifPresent(found -> targetEpoch(found, value));
             case ConsumerGroupMemberMetadataKey of ->
-                group.apply(of.groupId()).ifPresent(found -> details(found.roster(), of.memberId(), value));
+                group.apply(of.groupId()).ifPresent(found -> details(found.membershipState(), of.memberId(), value));
             case ConsumerGroupTargetAssignmentMemberKey of ->
-                group.apply(of.groupId()).ifPresent(found -> target(found.roster(), of.memberId(), value));
+                group.apply(of.groupId()).ifPresent(found -> target(found.membershipState(), of.memberId(), value));
             case ConsumerGroupCurrentMemberAssignmentKey of ->
-                group.apply(of.groupId()).ifPresent(found -> progress(found.roster(), of.memberId(), value));
+                group.apply(of.groupId()).ifPresent(found -> progress(found.membershipState(), of.memberId(), value));
             case ConsumerGroupRegularExpressionKey of ->
                 group.apply(of.groupId()).ifPresent(found -> regex(found, of.regularExpression(), value));
             default -> {} // The hash has replaced the partition counts, and other kinds of groups are not ours.
@@ -62,7 +62,7 @@ record ConsumerReplay(Surroundings around) {
 
     private void epoch(ConsumerGroup group, @Nullable Message value) {
         if (value instanceof ConsumerGroupMetadataValue recorded) {
-            group.roster().setEpoch(recorded.epoch(), recorded.metadataHash());
+            group.membershipState().setEpoch(recorded.epoch(), recorded.metadataHash());
         } else {
             around.groups().replayEnd(group.group().id(), ConsumerGroup.class);
         }
@@ -70,34 +70,38 @@ record ConsumerReplay(Surroundings around) {
 
     private static void targetEpoch(ConsumerGroup group, @Nullable Message value) {
         if (value instanceof ConsumerGroupTargetAssignmentMetadataValue recorded) {
-            group.roster().setTargetEpoch(recorded.assignmentEpoch(), recorded.assignmentTimestamp());
+            group.membershipState().setTargetEpoch(recorded.assignmentEpoch(), recorded.assignmentTimestamp());
         }
     }
 
-    private static void details(Roster<Subscriber, Partition> roster, String memberId, @Nullable Message value) {
+    private static void details(
+            MembershipState<ConsumerMemberMetadata, Partition> membershipState,
+            String memberId,
+            @Nullable Message value) {
         if (value instanceof ConsumerGroupMemberMetadataValue recorded) {
-            roster.put(memberId, subscriber(recorded));
+            membershipState.put(memberId, subscriber(recorded));
         } else {
-            roster.member(memberId).ifPresent(roster::remove);
+            membershipState.member(memberId).ifPresent(membershipState::remove);
         }
     }
 
-    private static Subscriber subscriber(ConsumerGroupMemberMetadataValue recorded) {
+    private static ConsumerMemberMetadata subscriber(ConsumerGroupMemberMetadataValue recorded) {
         var classic = recorded.classicMemberMetadata();
-        return new Subscriber(
+        return new ConsumerMemberMetadata(
                 recorded.instanceId(),
                 recorded.rackId(),
                 recorded.clientId(),
                 recorded.clientHost(),
-                Subscriber.sorted(recorded.subscribedTopicNames()),
+                ConsumerMemberMetadata.sorted(recorded.subscribedTopicNames()),
                 Objects.requireNonNullElse(recorded.subscribedTopicRegex(), ""),
                 recorded.rebalanceTimeoutMs(),
                 recorded.serverAssignor(),
                 classic == null || classic.supportedProtocols().isEmpty() ? null : classic(classic));
     }
 
-    private static Subscriber.Classic classic(ConsumerGroupMemberMetadataValue.ClassicMemberMetadata recorded) {
-        return new Subscriber.Classic(
+    private static ConsumerMemberMetadata.Classic classic(
+            ConsumerGroupMemberMetadataValue.ClassicMemberMetadata recorded) {
+        return new ConsumerMemberMetadata.Classic(
                 recorded.sessionTimeoutMs(),
                 recorded.supportedProtocols().stream()
                         .map(one -> new JoinGroupRequest.JoinGroupRequestProtocol()
@@ -106,8 +110,11 @@ record ConsumerReplay(Surroundings around) {
                         .toList());
     }
 
-    private static void target(Roster<Subscriber, Partition> roster, String memberId, @Nullable Message value) {
-        roster.setTarget(
+    private static void target(
+            MembershipState<ConsumerMemberMetadata, Partition> membershipState,
+            String memberId,
+            @Nullable Message value) {
+        membershipState.setTarget(
                 memberId,
                 value instanceof ConsumerGroupTargetAssignmentMemberValue recorded
                         ? Partition.of(
@@ -115,18 +122,22 @@ record ConsumerReplay(Surroundings around) {
                         : null);
     }
 
-    private static void progress(Roster<Subscriber, Partition> roster, String memberId, @Nullable Message value) {
-        var member = roster.member(memberId);
+    private static void progress(
+            MembershipState<ConsumerMemberMetadata, Partition> membershipState,
+            String memberId,
+            @Nullable Message value) {
+        var member = membershipState.member(memberId);
         if (value instanceof ConsumerGroupCurrentMemberAssignmentValue recorded) {
-            var progress = new Progress<>(
+            var progress = new CurrentAssignment<>(
                     recorded.memberEpoch(),
                     recorded.previousMemberEpoch(),
-                    Progress.State.of(recorded.state()),
+                    CurrentAssignment.State.of(recorded.state()),
                     withEpochs(recorded.assignedPartitions(), recorded.memberEpoch()),
                     withEpochs(recorded.partitionsPendingRevocation(), recorded.memberEpoch()));
-            roster.setProgress(member.orElseGet(() -> roster.put(memberId, Subscriber.BLANK)), progress);
+            membershipState.setProgress(
+                    member.orElseGet(() -> membershipState.put(memberId, ConsumerMemberMetadata.BLANK)), progress);
         } else {
-            member.ifPresent(found -> roster.setProgress(found, Progress.none()));
+            member.ifPresent(found -> membershipState.setProgress(found, CurrentAssignment.none()));
         }
     }
 
@@ -151,7 +162,10 @@ record ConsumerReplay(Surroundings around) {
                         regex,
                         value instanceof ConsumerGroupRegularExpressionValue recorded
                                 ? new Subscriptions.Resolution(
-                                        Subscriber.sorted(recorded.topics()), Subscriptions.OUTDATED, 0, false)
+                                        ConsumerMemberMetadata.sorted(recorded.topics()),
+                                        Subscriptions.OUTDATED,
+                                        0,
+                                        false)
                                 : null);
         group.group().changed();
     }

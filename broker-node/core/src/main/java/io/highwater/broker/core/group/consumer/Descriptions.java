@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// What tools see of a consumer group.
-record Descriptions(Surroundings around) {
+record Descriptions(ConsumerGroupContext around) {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
 
@@ -22,20 +22,21 @@ record Descriptions(Surroundings around) {
                     .errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
                     .errorMessage("Group %s %s.".formatted(groupId, reason));
         }
-        var roster = group.roster();
+        var membershipState = group.membershipState();
         return described
                 .groupState(group.state())
-                .groupEpoch(roster.epoch())
-                .assignmentEpoch(roster.targetEpoch())
+                .groupEpoch(membershipState.epoch())
+                .assignmentEpoch(membershipState.targetEpoch())
                 .assignorName(group.subscriptions()
                         .assignor(group.settings().assignors())
                         .label())
-                .members(roster.members().stream()
-                        .map(member -> describe(member, roster.target(member.id())))
+                .members(membershipState.members().stream()
+                        .map(member -> describe(member, membershipState.target(member.id())))
                         .toList());
     }
 
-    private ConsumerGroupDescribeResponse.Member describe(Member<Subscriber, Partition> member, Set<Partition> target) {
+    private ConsumerGroupDescribeResponse.Member describe(
+            Member<ConsumerMemberMetadata, Partition> member, Set<Partition> target) {
         var details = member.details();
         return new ConsumerGroupDescribeResponse.Member()
                 .memberId(member.id())

@@ -1,10 +1,10 @@
 package io.highwater.broker.core.group.consumer;
 
 import io.highwater.broker.core.group.assignor.Partition;
-import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.membership.Member;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.membership.ReportedAssignment;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.group.state.Completion;
 import io.highwater.broker.protocol.ErrorCode;
@@ -17,50 +17,50 @@ import org.jspecify.annotations.Nullable;
 /// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves.
 final class Heartbeats {
 
-    private final Surroundings around;
+    private final ConsumerGroupContext around;
     private final Migration migration;
 
-    Heartbeats(Surroundings around, Migration migration) {
+    Heartbeats(ConsumerGroupContext around, Migration migration) {
         this.around = around;
         this.migration = migration;
     }
 
     void on(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
-        HeartbeatForm.check(request, caller.version(), around.settingsOf(request.groupId()))
+        HeartbeatValidator.check(request, caller.version(), around.settingsOf(request.groupId()))
                 .or(() -> checkGroup(request))
-                .or(() -> request.memberEpoch() == Progress.JOIN
+                .or(() -> request.memberEpoch() == CurrentAssignment.JOIN
                         ? join(request, caller, nowMs)
                         : ofMember(request, caller, nowMs))
                 .ifPresent(refusal -> around.effects()
                         .reply(caller.token(), refused(refusal.error()).errorMessage(refusal.message())));
     }
 
-    private Optional<Refusal> checkGroup(ConsumerGroupHeartbeatRequest request) {
+    private Optional<HeartbeatError> checkGroup(ConsumerGroupHeartbeatRequest request) {
         var group = around.groups().find(request.groupId());
         if (group.isPresent() && group.get().kind().isDead()) {
-            return Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The group is being deleted.");
+            return HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The group is being deleted.");
         }
-        if (request.memberEpoch() == Progress.JOIN) {
+        if (request.memberEpoch() == CurrentAssignment.JOIN) {
             return Optional.empty();
         }
         if (group.isEmpty()) {
-            return Refusal.of(
+            return HeartbeatError.of(
                     ErrorCode.GROUP_ID_NOT_FOUND, "Consumer group %s not found.".formatted(request.groupId()));
         }
         return group.get().kind() instanceof ConsumerGroup
                 ? Optional.empty()
-                : Refusal.of(
+                : HeartbeatError.of(
                         ErrorCode.GROUP_ID_NOT_FOUND, "Group %s is not a consumer group.".formatted(request.groupId()));
     }
 
     // ---- joining
 
-    private Optional<Refusal> join(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+    private Optional<HeartbeatError> join(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
         var group = around.groups().findOrCreate(request.groupId(), nowMs);
         group.adopt(caller.user());
         var consumers = group.as(ConsumerGroup.class).orElseGet(() -> new ConsumerGroup(group, around));
         var memberId = request.memberId().isEmpty() ? around.newMemberId() : request.memberId();
-        var refusal = (consumers.isInForce() ? Optional.<Refusal>empty() : migration.draftUpgrade(consumers))
+        var refusal = (consumers.isInForce() ? Optional.<HeartbeatError>empty() : migration.draftUpgrade(consumers))
                 .or(() -> checkReleased(consumers, memberId, request.instanceId()))
                 .or(() -> stay(consumers, memberId, request, claim(request), caller, nowMs));
         around.groups().removeIfUnused(group);
@@ -69,13 +69,14 @@ final class Heartbeats {
 
     /// The reverse of the classic rule: the holder of an instance id stays, and the newcomer is refused. A holder of
     /// the classic protocol cannot say that it has left, so it is replaced.
-    private static Optional<Refusal> checkReleased(ConsumerGroup group, String memberId, @Nullable String instanceId) {
-        return group.roster()
+    private static Optional<HeartbeatError> checkReleased(
+            ConsumerGroup group, String memberId, @Nullable String instanceId) {
+        return group.membershipState()
                 .staticMember(instanceId)
                 .filter(holder -> !holder.id().equals(memberId)
-                        && holder.progress().epoch() != Progress.AWAY
+                        && holder.progress().epoch() != CurrentAssignment.AWAY
                         && !holder.details().isClassic())
-                .map(holder -> new Refusal(
+                .map(holder -> new HeartbeatError(
                         ErrorCode.UNRELEASED_INSTANCE_ID,
                         "Static member %s with instance id %s cannot join the group because the instance id is owned by %s member."
                                 .formatted(memberId, instanceId, holder.id())));
@@ -83,13 +84,14 @@ final class Heartbeats {
 
     // ---- staying and leaving
 
-    private Optional<Refusal> ofMember(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
+    private Optional<HeartbeatError> ofMember(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
         var group = around.groups().find(request.groupId(), ConsumerGroup.class).orElseThrow();
         return group.membership()
                 .checkIdentity(request.memberId(), request.instanceId())
                 .or(() -> {
-                    var member = group.roster().member(request.memberId()).orElseThrow();
-                    if (request.memberEpoch() < Progress.JOIN) {
+                    var member =
+                            group.membershipState().member(request.memberId()).orElseThrow();
+                    if (request.memberEpoch() < CurrentAssignment.JOIN) {
                         leave(group, member, request.memberEpoch(), caller, nowMs);
                         return Optional.empty();
                     }
@@ -100,18 +102,18 @@ final class Heartbeats {
                 });
     }
 
-    private Optional<Refusal> stay(
+    private Optional<HeartbeatError> stay(
             ConsumerGroup group,
             String memberId,
             ConsumerGroupHeartbeatRequest request,
-            Claim<Partition> claim,
+            ReportedAssignment<Partition> claim,
             Caller caller,
             long nowMs) {
         var known = group.find(memberId, request.instanceId());
         // A join says everything anew: the member may have had a regular expression in an earlier life.
-        var details = known.filter(_ -> claim.epoch() != Progress.JOIN)
+        var details = known.filter(_ -> claim.epoch() != CurrentAssignment.JOIN)
                 .map(Member::details)
-                .orElse(Subscriber.BLANK)
+                .orElse(ConsumerMemberMetadata.BLANK)
                 .updated(request, caller);
         var refusal = group.checkRoom(memberId, details);
         if (refusal.isPresent()) {
@@ -120,14 +122,14 @@ final class Heartbeats {
         if (!group.isInForce()) {
             migration.upgrade(group, nowMs);
         }
-        var before = known.map(Member::progress).orElseGet(Progress::none);
+        var before = known.map(Member::progress).orElseGet(CurrentAssignment::none);
         var member = group.advance(memberId, details, claim, nowMs);
         if (group.isSettled(member)
                 && group.planner().starves(member)
                 && group.subscriptions().isResolved(details.regex())) {
             group.remove(List.of(member), nowMs);
             migration.downgradeIfAllAreClassic(group, nowMs);
-            return Optional.of(Refusal.NO_MEMORY);
+            return Optional.of(HeartbeatError.NO_MEMORY);
         }
         var isUnconfirmed = group.membership().mayHaveMissedAssignment(member, claim);
         var response =
@@ -138,7 +140,9 @@ final class Heartbeats {
 
     /// A client that may have lost an answer sends all its fields again.
     private static boolean needsAssignment(
-            ConsumerGroupHeartbeatRequest request, Progress<Partition> before, Progress<Partition> after) {
+            ConsumerGroupHeartbeatRequest request,
+            CurrentAssignment<Partition> before,
+            CurrentAssignment<Partition> after) {
         var isFull = request.rebalanceTimeoutMs() != -1
                 && (request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null)
                 && request.topicPartitions() != null;
@@ -148,7 +152,7 @@ final class Heartbeats {
     }
 
     private static ConsumerGroupHeartbeatResponse answer(
-            ConsumerGroup group, Member<Subscriber, Partition> member, boolean withAssignment, long nowMs) {
+            ConsumerGroup group, Member<ConsumerMemberMetadata, Partition> member, boolean withAssignment, long nowMs) {
         var isWaiting = !group.isSettled(member)
                 || group.planner().needsResolving(member.details().regex(), nowMs);
         var regularMs = group.settings().heartbeatIntervalMs();
@@ -168,8 +172,12 @@ final class Heartbeats {
     }
 
     private void leave(
-            ConsumerGroup group, Member<Subscriber, Partition> member, int epoch, Caller caller, long nowMs) {
-        if (epoch == Progress.AWAY) {
+            ConsumerGroup group,
+            Member<ConsumerMemberMetadata, Partition> member,
+            int epoch,
+            Caller caller,
+            long nowMs) {
+        if (epoch == CurrentAssignment.AWAY) {
             group.membership().suspend(member);
         } else {
             group.remove(List.of(member), nowMs);
@@ -186,9 +194,9 @@ final class Heartbeats {
                                         .memberEpoch(epoch)));
     }
 
-    private static Claim<Partition> claim(ConsumerGroupHeartbeatRequest request) {
+    private static ReportedAssignment<Partition> claim(ConsumerGroupHeartbeatRequest request) {
         var owned = request.topicPartitions();
-        return new Claim<>(
+        return new ReportedAssignment<>(
                 request.memberEpoch(),
                 owned == null ? null : Partition.of(owned, topic -> topic.topicId(), topic -> topic.partitions()));
     }

@@ -4,10 +4,10 @@ import io.highwater.broker.core.group.assignor.Partition;
 import io.highwater.broker.core.group.classic.ClassicGroup;
 import io.highwater.broker.core.group.classic.ClassicMember;
 import io.highwater.broker.core.group.classic.ClassicProtocol;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.membership.Member;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Refusal;
-import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.membership.MembershipState;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Objects;
@@ -21,26 +21,27 @@ import java.util.stream.Stream;
 /// the first member of the consumer protocol joins, and downgraded when the last one has gone.
 final class Migration {
     private final ClassicProtocol classic;
-    private final Embedded embedded;
+    private final EmbeddedProtocol embedded;
 
-    Migration(Surroundings around, ClassicProtocol classic) {
+    Migration(ConsumerGroupContext around, ClassicProtocol classic) {
         this.classic = classic;
-        this.embedded = new Embedded(around.topics());
+        this.embedded = new EmbeddedProtocol(around.topics());
     }
 
     // ---- upgrade
 
     /// Fills a draft with the members that its group has now. The group does not change yet.
-    Optional<Refusal> draftUpgrade(ConsumerGroup draft) {
+    Optional<HeartbeatError> draftUpgrade(ConsumerGroup draft) {
         var group = draft.group();
         if (!(group.kind() instanceof ClassicGroup old)) {
-            return Refusal.of(ErrorCode.GROUP_ID_NOT_FOUND, "Group %s is not a consumer group.".formatted(group.id()));
+            return HeartbeatError.of(
+                    ErrorCode.GROUP_ID_NOT_FOUND, "Group %s is not a consumer group.".formatted(group.id()));
         }
         return old.isEmpty()
                 ? Optional.empty()
                 : obstacle(old, draft.settings())
-                        .or(() -> copy(old, draft.roster()))
-                        .map(reason -> new Refusal(
+                        .or(() -> copy(old, draft.membershipState()))
+                        .map(reason -> new HeartbeatError(
                                 ErrorCode.GROUP_ID_NOT_FOUND,
                                 "Cannot upgrade classic group %s to consumer group because %s."
                                         .formatted(group.id(), reason)));
@@ -59,13 +60,14 @@ final class Migration {
     }
 
     /// Returns why the members cannot be copied.
-    private Optional<String> copy(ClassicGroup old, Roster<Subscriber, Partition> roster) {
+    private Optional<String> copy(
+            ClassicGroup old, MembershipState<ConsumerMemberMetadata, Partition> membershipState) {
         var generation = old.generation();
-        var claimed = new LinkedHashMap<Member<Subscriber, Partition>, Set<Partition>>();
+        var claimed = new LinkedHashMap<Member<ConsumerMemberMetadata, Partition>, Set<Partition>>();
         for (var one : old.members()) {
-            var protocols = new Subscriber.Classic(one.sessionTimeoutMs(), one.protocols());
-            var subscription = Embedded.subscription(protocols).orElse(null);
-            var assignment = Embedded.assignment(one.assignment()).orElse(null);
+            var protocols = new ConsumerMemberMetadata.Classic(one.sessionTimeoutMs(), one.protocols());
+            var subscription = EmbeddedProtocol.subscription(protocols).orElse(null);
+            var assignment = EmbeddedProtocol.assignment(one.assignment()).orElse(null);
             if (subscription == null || assignment == null) {
                 return Optional.of("the embedded consumer protocol is malformed");
             }
@@ -75,9 +77,9 @@ final class Migration {
                     && !protocols.names().allMatch("cooperative-sticky"::equals)) {
                 return Optional.of("an unsupported custom assignor is in use");
             }
-            var member = roster.put(
+            var member = membershipState.put(
                     one.id(),
-                    Subscriber.ofClassic(
+                    ConsumerMemberMetadata.ofClassic(
                             one.instanceId(),
                             one.clientId(),
                             one.clientHost(),
@@ -85,36 +87,38 @@ final class Migration {
                             protocols,
                             subscription));
             var assigned = embedded.assigned(assignment);
-            roster.setTarget(one.id(), assigned);
-            roster.setProgress(
+            membershipState.setTarget(one.id(), assigned);
+            membershipState.setProgress(
                     member,
-                    new Progress<>(
+                    new CurrentAssignment<>(
                             generation,
                             generation,
-                            Progress.State.STABLE,
+                            CurrentAssignment.State.STABLE,
                             since(generation, assigned.stream()),
                             new TreeMap<>()));
             claimed.put(member, embedded.owned(subscription));
         }
-        claimed.forEach((member, owned) -> keepUntilRevoked(roster, member, owned));
+        claimed.forEach((member, owned) -> keepUntilRevoked(membershipState, member, owned));
         // In its first rebalance a group has generation 0, which as an epoch means a join.
-        roster.setEpoch(Math.max(generation, 1), 0);
-        roster.setTargetEpoch(roster.epoch(), 0);
+        membershipState.setEpoch(Math.max(generation, 1), 0);
+        membershipState.setTargetEpoch(membershipState.epoch(), 0);
         return Optional.empty();
     }
 
     /// In the middle of a cooperative rebalance, a member still uses partitions that are in no assignment.
     private static void keepUntilRevoked(
-            Roster<Subscriber, Partition> roster, Member<Subscriber, Partition> member, Set<Partition> owned) {
+            MembershipState<ConsumerMemberMetadata, Partition> membershipState,
+            Member<ConsumerMemberMetadata, Partition> member,
+            Set<Partition> owned) {
         var progress = member.progress();
-        var revoking = since(progress.epoch(), owned.stream().filter(roster::isFree));
+        var revoking = since(progress.epoch(), owned.stream().filter(membershipState::isFree));
         if (!revoking.isEmpty()) {
-            roster.setProgress(
+            membershipState.setProgress(
                     member,
-                    new Progress<>(
+                    new CurrentAssignment<>(
                             progress.epoch(),
                             progress.epoch(),
-                            Progress.State.UNREVOKED,
+                            CurrentAssignment.State.UNREVOKED,
                             progress.assigned(),
                             revoking));
         }
@@ -142,21 +146,21 @@ final class Migration {
     ///
     /// After a downgrade [ConsumerGroup#isInForce] is false, and `group` must not be used.
     void downgradeIfAllAreClassic(ConsumerGroup group, long nowMs) {
-        var roster = group.roster();
+        var membershipState = group.membershipState();
         if (group.isEmpty()
-                || group.subscriptions().classicCount() < roster.size()
+                || group.subscriptions().classicCount() < membershipState.size()
                 || !group.settings().migration().downgrades()
-                || !classic.hasSeats(roster.size())
-                || roster.members().stream()
-                        .anyMatch(member -> member.progress().epoch() != roster.targetEpoch())) {
+                || !classic.hasSeats(membershipState.size())
+                || membershipState.members().stream()
+                        .anyMatch(member -> member.progress().epoch() != membershipState.targetEpoch())) {
             return;
         }
-        var members = roster.members().stream().map(this::asClassic).toList();
+        var members = membershipState.members().stream().map(this::asClassic).toList();
 
-        classic.takeOver(group.group(), roster.targetEpoch(), members, nowMs);
+        classic.takeOver(group.group(), membershipState.targetEpoch(), members, nowMs);
     }
 
-    private ClassicMember asClassic(Member<Subscriber, Partition> member) {
+    private ClassicMember asClassic(Member<ConsumerMemberMetadata, Partition> member) {
         var details = member.details();
         var protocols = Objects.requireNonNull(details.classic());
         var converted = new ClassicMember(

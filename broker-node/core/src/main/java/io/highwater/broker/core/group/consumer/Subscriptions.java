@@ -1,7 +1,7 @@
 package io.highwater.broker.core.group.consumer;
 
 import io.highwater.broker.core.group.assignor.Assignor;
-import io.highwater.broker.core.group.membership.Census;
+import io.highwater.broker.core.group.membership.MemberAggregator;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the members of a group want, in sum, and the topics that their regular expressions stand for.
-final class Subscriptions implements Census<Subscriber> {
+final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
     /// No version of the topics.
     static final long OUTDATED = -1;
 
@@ -33,16 +33,16 @@ final class Subscriptions implements Census<Subscriber> {
     /// @param isCut   whether topics are left out for lack of memory
     record Resolution(List<String> topics, long version, long dueMs, boolean isCut) {
         long bytes() {
-            return (long) Subscriber.REFERENCE_BYTES * topics.size();
+            return (long) ConsumerMemberMetadata.REFERENCE_BYTES * topics.size();
         }
     }
 
     @Override
-    public void count(Subscriber member, int count) {
+    public void count(ConsumerMemberMetadata member, int count) {
         for (var name : member.topics()) {
             var before = names.size();
             add(names, name, count);
-            bytes += (names.size() - before) * Subscriber.bytesOf(name);
+            bytes += (names.size() - before) * ConsumerMemberMetadata.bytesOf(name);
         }
         if (!member.regex().isEmpty()) {
             add(regexes, member.regex(), count);
@@ -111,7 +111,7 @@ final class Subscriptions implements Census<Subscriber> {
     long growth(List<String> topics) {
         return topics.stream()
                 .filter(name -> !names.containsKey(name))
-                .mapToLong(Subscriber::bytesOf)
+                .mapToLong(ConsumerMemberMetadata::bytesOf)
                 .sum();
     }
 

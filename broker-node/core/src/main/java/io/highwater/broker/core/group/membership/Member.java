@@ -1,12 +1,12 @@
 package io.highwater.broker.core.group.membership;
 
-/// One member. Its [Roster] and [Membership] change it.
-public final class Member<D extends Details, U extends Comparable<U>> {
+/// One member. Its [MembershipState] and [Membership] change it.
+public final class Member<D extends MemberMetadata, U extends Comparable<U>> {
     static final long NEVER = Long.MAX_VALUE;
 
     private final String id;
     D details;
-    Progress<U> progress = Progress.none();
+    CurrentAssignment<U> progress = CurrentAssignment.none();
 
     /// Where its newest record is in the group's log. It is told nothing before that is written.
     long position;
@@ -35,7 +35,7 @@ public final class Member<D extends Details, U extends Comparable<U>> {
         return details;
     }
 
-    public Progress<U> progress() {
+    public CurrentAssignment<U> progress() {
         return progress;
     }
 }

@@ -1,19 +1,19 @@
 package io.highwater.broker.core.group.membership;
 
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /// The five records of a membership. Each kind of group has its own keys and values for them. A null argument asks for
 /// the tombstone.
 public interface MemberRecords<D, U extends Comparable<U>> {
-    Entry groupEpoch(int epoch, long metadataHash);
+    CoordinatorRecord groupEpoch(int epoch, long metadataHash);
 
-    Entry targetEpoch(int epoch, long assignedAtMs);
+    CoordinatorRecord targetEpoch(int epoch, long assignedAtMs);
 
-    Entry details(String memberId, @Nullable D details);
+    CoordinatorRecord details(String memberId, @Nullable D details);
 
-    Entry target(String memberId, @Nullable SortedSet<U> target);
+    CoordinatorRecord target(String memberId, @Nullable SortedSet<U> target);
 
-    Entry progress(String memberId, @Nullable Progress<U> progress);
+    CoordinatorRecord progress(String memberId, @Nullable CurrentAssignment<U> progress);
 }

@@ -1,9 +1,9 @@
 package io.highwater.broker.core.group.membership;
 
 import io.highwater.broker.core.group.state.Completion;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.group.state.Deadline;
 import io.highwater.broker.core.group.state.Effects;
-import io.highwater.broker.core.group.state.Entry;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <D> what a member says about itself
 /// @param <U> what is assigned
-public final class Membership<D extends Details, U extends Comparable<U>> {
+public final class Membership<D extends MemberMetadata, U extends Comparable<U>> {
     /// A tenth of the usual interval.
     private static final int SHORTEST_INTERVAL_MS = 500;
 
@@ -38,13 +38,14 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     private static final int WAITED_PER_INTERVAL = 20;
 
     private final Group group;
-    private final Roster<D, U> roster;
+    private final MembershipState<D, U> membershipState;
     private final MemberRecords<D, U> records;
     private final Effects effects;
 
-    public Membership(Group group, Roster<D, U> roster, MemberRecords<D, U> records, Effects effects) {
+    public Membership(
+            Group group, MembershipState<D, U> membershipState, MemberRecords<D, U> records, Effects effects) {
         this.group = group;
-        this.roster = roster;
+        this.membershipState = membershipState;
         this.records = records;
         this.effects = effects;
     }
@@ -52,33 +53,33 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     // ---- the caller
 
     /// Checks that a member is known. A static member is known by its instance id.
-    public Optional<Refusal> checkIdentity(String memberId, @Nullable String instanceId) {
+    public Optional<HeartbeatError> checkIdentity(String memberId, @Nullable String instanceId) {
         if (instanceId == null) {
-            return roster.member(memberId).isPresent()
+            return membershipState.member(memberId).isPresent()
                     ? Optional.empty()
-                    : Refusal.of(
+                    : HeartbeatError.of(
                             ErrorCode.UNKNOWN_MEMBER_ID,
                             "Member %s is not a member of group %s.".formatted(memberId, group.id()));
         }
-        var holder = roster.staticMember(instanceId);
+        var holder = membershipState.staticMember(instanceId);
         if (holder.isEmpty()) {
-            return Refusal.of(ErrorCode.UNKNOWN_MEMBER_ID, "Instance id %s is unknown.".formatted(instanceId));
+            return HeartbeatError.of(ErrorCode.UNKNOWN_MEMBER_ID, "Instance id %s is unknown.".formatted(instanceId));
         }
         return holder.get().id().equals(memberId)
                 ? Optional.empty()
-                : Refusal.of(
+                : HeartbeatError.of(
                         ErrorCode.FENCED_INSTANCE_ID,
                         "Static member %s with instance id %s was fenced by member %s."
                                 .formatted(memberId, instanceId, holder.get().id()));
     }
 
     /// Checks the epoch in the heartbeat of a member that does not join.
-    public Optional<Refusal> checkEpoch(Member<D, U> member, Claim<U> claim) {
+    public Optional<HeartbeatError> checkEpoch(Member<D, U> member, ReportedAssignment<U> claim) {
         var known = member.progress.epoch();
         if (claim.epoch() == known || (claim.epoch() < known && member.progress.hasMissedAnswer(claim))) {
             return Optional.empty();
         }
-        return Refusal.of(
+        return HeartbeatError.of(
                 ErrorCode.FENCED_MEMBER_EPOCH,
                 "The member has a %s member epoch (%s) than the one known by the group coordinator (%s). The member must abandon all its partitions and rejoin."
                         .formatted(claim.epoch() > known ? "greater" : "smaller", claim.epoch(), known));
@@ -88,27 +89,28 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
 
     /// Adds a member or takes its new details. Under the instance id of another member, it takes that one's place.
     public Member<D, U> put(String memberId, D details) {
-        var former = roster.staticMember(details.instanceId())
+        var former = membershipState
+                .staticMember(details.instanceId())
                 .filter(holder -> !holder.id().equals(memberId));
         if (former.isPresent()) {
             return replace(former.get(), memberId, details);
         }
-        var known = roster.member(memberId);
+        var known = membershipState.member(memberId);
         if (known.isPresent() && known.get().details.equals(details)) {
             return known.get();
         }
-        var member = roster.put(memberId, details);
+        var member = membershipState.put(memberId, details);
         member.position = group.log().put(records.details(memberId, details));
         return member;
     }
 
     private Member<D, U> replace(Member<D, U> former, String memberId, D details) {
-        var target = roster.targets().get(former.id());
-        var progress = former.progress.suspended(Progress.JOIN);
+        var target = membershipState.targets().get(former.id());
+        var progress = former.progress.suspended(CurrentAssignment.JOIN);
         remove(former);
-        roster.member(memberId).ifPresent(namesake -> {
+        membershipState.member(memberId).ifPresent(namesake -> {
             remove(namesake);
-            raiseEpoch(roster.metadataHash());
+            raiseEpoch(membershipState.metadataHash());
         });
         var member = put(memberId, details);
         if (target != null) {
@@ -120,13 +122,13 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
 
     /// A static member keeps its assignment until it returns or its session ends.
     public void suspend(Member<D, U> member) {
-        setProgress(member, member.progress.suspended(Progress.AWAY));
+        setProgress(member, member.progress.suspended(CurrentAssignment.AWAY));
         excuse(member);
     }
 
     /// What the member held is free at once. The caller raises the epoch.
     public void remove(Member<D, U> member) {
-        roster.remove(member);
+        membershipState.remove(member);
         effects.cancel(session(member));
         group.log().put(records.progress(member.id(), null));
         setTarget(member.id(), null);
@@ -136,15 +138,15 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     // ---- the three steps
 
     public void raiseEpoch(long metadataHash) {
-        roster.setEpoch(roster.epoch() + 1, metadataHash);
-        group.log().put(records.groupEpoch(roster.epoch(), metadataHash));
+        membershipState.setEpoch(membershipState.epoch() + 1, metadataHash);
+        group.log().put(records.groupEpoch(membershipState.epoch(), metadataHash));
     }
 
     /// Whether the last target is old enough for the next.
     public boolean isTargetDue(int intervalMs, long nowMs) {
         // Negative if the clock was set back, or another coordinator's was ahead.
-        var sinceMs = effects.timestampMs(nowMs) - roster.assignedAtMs();
-        return sinceMs >= intervalMs || sinceMs < 0 || roster.targets().isEmpty();
+        var sinceMs = effects.timestampMs(nowMs) - membershipState.assignedAtMs();
+        return sinceMs >= intervalMs || sinceMs < 0 || membershipState.targets().isEmpty();
     }
 
     /// Takes the target for the group's epoch. Only what has changed is written.
@@ -152,25 +154,25 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     /// @param targets by member id, for all members
     public void setTargets(Map<String, SortedSet<U>> targets, long nowMs) {
         targets.forEach((memberId, target) -> {
-            if (!target.equals(roster.targets().get(memberId))) {
+            if (!target.equals(membershipState.targets().get(memberId))) {
                 setTarget(memberId, target);
             }
         });
-        roster.setTargetEpoch(roster.epoch(), effects.timestampMs(nowMs));
-        group.log().put(records.targetEpoch(roster.epoch(), roster.assignedAtMs()));
+        membershipState.setTargetEpoch(membershipState.epoch(), effects.timestampMs(nowMs));
+        group.log().put(records.targetEpoch(membershipState.epoch(), membershipState.assignedAtMs()));
     }
 
     /// Takes a member one step nearer to its target. What it must give up is due within its rebalance timeout.
     ///
     /// @param target its part of the target, or less
-    public void reconcile(Member<D, U> member, Set<U> target, Claim<U> claim, long nowMs) {
-        var next = member.progress.toward(roster.targetEpoch(), target, roster::isFree, claim);
+    public void reconcile(Member<D, U> member, Set<U> target, ReportedAssignment<U> claim, long nowMs) {
+        var next = member.progress.toward(membershipState.targetEpoch(), target, membershipState::isFree, claim);
         if (!next.equals(member.progress)) {
             member.isUnconfirmed |=
                     next.epoch() == member.progress.epoch() && !next.assigned().equals(member.progress.assigned());
             setProgress(member, next);
             excuse(member);
-            if (next.state() == Progress.State.UNREVOKED) {
+            if (next.state() == CurrentAssignment.State.UNREVOKED) {
                 demand(member, nowMs);
             }
         }
@@ -178,20 +180,20 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
 
     /// Gives a member its target at once, where several members may hold the same unit.
     public void grant(Member<D, U> member, Set<U> target, int claimedEpoch) {
-        var next =
-                member.progress.toward(roster.targetEpoch(), target, _ -> true, new Claim<U>(claimedEpoch, Set.of()));
+        var next = member.progress.toward(
+                membershipState.targetEpoch(), target, _ -> true, new ReportedAssignment<U>(claimedEpoch, Set.of()));
         if (!next.equals(member.progress)) {
             setProgress(member, next);
         }
     }
 
     private void setTarget(String memberId, @Nullable SortedSet<U> target) {
-        roster.setTarget(memberId, target);
+        membershipState.setTarget(memberId, target);
         group.log().put(records.target(memberId, target));
     }
 
-    private void setProgress(Member<D, U> member, Progress<U> progress) {
-        roster.setProgress(member, progress);
+    private void setProgress(Member<D, U> member, CurrentAssignment<U> progress) {
+        membershipState.setProgress(member, progress);
         member.position = group.log().put(records.progress(member.id(), progress));
     }
 
@@ -235,13 +237,13 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
             return intervalMs;
         }
         member.waitingSinceMs = Math.min(member.waitingSinceMs, nowMs);
-        var shortestMs = Math.max(SHORTEST_INTERVAL_MS, roster.size() / HEARTBEATS_PER_MS);
+        var shortestMs = Math.max(SHORTEST_INTERVAL_MS, membershipState.size() / HEARTBEATS_PER_MS);
         return (int) Math.min(intervalMs, Math.max(shortestMs, (nowMs - member.waitingSinceMs) / WAITED_PER_INTERVAL));
     }
 
     /// Whether a member may have missed a change that its epoch would not show. librdkafka does not say that it has
     /// lost an answer, so such an assignment is repeated until the member names it as its own.
-    public boolean mayHaveMissedAssignment(Member<D, U> member, Claim<U> claim) {
+    public boolean mayHaveMissedAssignment(Member<D, U> member, ReportedAssignment<U> claim) {
         member.isUnconfirmed =
                 member.isUnconfirmed && !member.progress.assigned().keySet().equals(claim.owned());
         return member.isUnconfirmed;
@@ -254,13 +256,14 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
 
     /// The state that tools show.
     public String state() {
-        if (roster.size() == 0) {
+        if (membershipState.size() == 0) {
             return "Empty";
         }
-        if (roster.needsTarget()) {
+        if (membershipState.needsTarget()) {
             return "Assigning";
         }
-        return roster.members().stream().allMatch(member -> member.progress.hasReached(roster.targetEpoch()))
+        return membershipState.members().stream()
+                        .allMatch(member -> member.progress.hasReached(membershipState.targetEpoch()))
                 ? "Stable"
                 : "Reconciling";
     }
@@ -269,30 +272,30 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
 
     /// Writes the roster of a group that the log does not have yet.
     public void writeAll() {
-        roster.members().forEach(member -> group.log().put(records.details(member.id(), member.details)));
-        group.log().put(records.groupEpoch(roster.epoch(), roster.metadataHash()));
-        roster.targets().forEach((memberId, target) -> group.log().put(records.target(memberId, target)));
-        group.log().put(records.targetEpoch(roster.targetEpoch(), roster.assignedAtMs()));
-        roster.members().forEach(member -> setProgress(member, member.progress));
+        membershipState.members().forEach(member -> group.log().put(records.details(member.id(), member.details)));
+        group.log().put(records.groupEpoch(membershipState.epoch(), membershipState.metadataHash()));
+        membershipState.targets().forEach((memberId, target) -> group.log().put(records.target(memberId, target)));
+        group.log().put(records.targetEpoch(membershipState.targetEpoch(), membershipState.assignedAtMs()));
+        membershipState.members().forEach(member -> setProgress(member, member.progress));
     }
 
     /// The roster has been replayed. The end of a new leader's log may not be on the other replicas yet, so members are
     /// answered only after one more record is.
     public void onLoaded() {
-        for (var memberId : List.copyOf(roster.targets().keySet())) {
-            if (roster.member(memberId).isEmpty()) {
+        for (var memberId : List.copyOf(membershipState.targets().keySet())) {
+            if (membershipState.member(memberId).isEmpty()) {
                 setTarget(memberId, null);
             }
         }
-        if (roster.size() > 0) {
-            var position = group.log().put(records.groupEpoch(roster.epoch(), roster.metadataHash()));
-            roster.members().forEach(member -> member.position = position);
+        if (membershipState.size() > 0) {
+            var position = group.log().put(records.groupEpoch(membershipState.epoch(), membershipState.metadataHash()));
+            membershipState.members().forEach(member -> member.position = position);
         }
     }
 
     /// Starts the deadlines of members that were taken over from the log or from another kind of group.
     public void startDeadlines(ToIntFunction<D> sessionTimeoutMs, long nowMs) {
-        for (var member : roster.members()) {
+        for (var member : membershipState.members()) {
             extendSession(member, sessionTimeoutMs.applyAsInt(member.details), nowMs);
             if (!member.progress.revoking().isEmpty()) {
                 demand(member, nowMs);
@@ -301,9 +304,9 @@ public final class Membership<D extends Details, U extends Comparable<U>> {
     }
 
     /// The tombstones of all members.
-    public List<Entry> tombstones() {
-        var tombstones = new ArrayList<Entry>();
-        for (var member : roster.members()) {
+    public List<CoordinatorRecord> tombstones() {
+        var tombstones = new ArrayList<CoordinatorRecord>();
+        for (var member : membershipState.members()) {
             tombstones.add(records.progress(member.id(), null));
             tombstones.add(records.target(member.id(), null));
             tombstones.add(records.details(member.id(), null));

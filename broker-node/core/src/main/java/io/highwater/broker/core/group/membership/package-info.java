@@ -2,7 +2,7 @@
 /// it, and time-outs. It does not know what is assigned, or how.
 ///
 /// Start at [io.highwater.broker.core.group.membership.Membership]; the diagram is in
-/// [io.highwater.broker.core.group.membership.Progress].
+/// [io.highwater.broker.core.group.membership.CurrentAssignment].
 @NullMarked
 package io.highwater.broker.core.group.membership;
 

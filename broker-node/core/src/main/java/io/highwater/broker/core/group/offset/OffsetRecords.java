@@ -1,7 +1,7 @@
 package io.highwater.broker.core.group.offset;
 
 import io.highwater.broker.core.group.state.CommittedOffset;
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.TopicPartition;
@@ -34,7 +34,7 @@ public final class OffsetRecords {
         }
     }
 
-    static Entry offset(Group group, TopicPartition partition, CommittedOffset offset) {
+    static CoordinatorRecord offset(Group group, TopicPartition partition, CommittedOffset offset) {
         var value = new OffsetCommitValue()
                 .offset(offset.offset())
                 .leaderEpoch(offset.leaderEpoch())
@@ -42,12 +42,12 @@ public final class OffsetRecords {
                 .commitTimestamp(offset.commitTimestampMs())
                 .expireTimestamp(offset.expireTimestampMs())
                 .topicId(offset.topicId());
-        return new Entry(key(group, partition), value);
+        return new CoordinatorRecord(key(group, partition), value);
     }
 
-    static List<Entry> tombstones(Group group, List<TopicPartition> partitions) {
+    static List<CoordinatorRecord> tombstones(Group group, List<TopicPartition> partitions) {
         return partitions.stream()
-                .map(partition -> Entry.tombstone(key(group, partition)))
+                .map(partition -> CoordinatorRecord.tombstone(key(group, partition)))
                 .toList();
     }
 

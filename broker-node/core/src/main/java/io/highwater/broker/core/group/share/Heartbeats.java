@@ -1,10 +1,10 @@
 package io.highwater.broker.core.group.share;
 
 import io.highwater.broker.core.group.assignor.Partition;
-import io.highwater.broker.core.group.membership.Claim;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.membership.Member;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.membership.ReportedAssignment;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.group.state.Completion;
 import io.highwater.broker.protocol.ErrorCode;
@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Answers ShareGroupHeartbeat, with which a member joins, stays and leaves. The messages are Apache Kafka's.
-record Heartbeats(Surroundings around) {
+record Heartbeats(ShareGroupContext around) {
     void on(ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
         flaw(request)
-                .map(flaw -> new Refusal(ErrorCode.INVALID_REQUEST, flaw))
-                .or(() -> request.memberEpoch() == Progress.JOIN
+                .map(flaw -> new HeartbeatError(ErrorCode.INVALID_REQUEST, flaw))
+                .or(() -> request.memberEpoch() == CurrentAssignment.JOIN
                         ? around.withGroupOrNew(
                                 request.groupId(), caller, nowMs, group -> stay(group, request, caller, nowMs))
                         : around.withGroup(request.groupId(), group -> ofMember(group, request, caller, nowMs)))
@@ -38,36 +38,42 @@ record Heartbeats(Surroundings around) {
         if (rackId != null && rackId.isBlank()) {
             return Optional.of("RackId can't be empty.");
         }
-        if (request.memberEpoch() == Progress.JOIN && (topics == null || topics.isEmpty())) {
+        if (request.memberEpoch() == CurrentAssignment.JOIN && (topics == null || topics.isEmpty())) {
             return Optional.of("SubscribedTopicNames must be set in first request.");
         }
-        return request.memberEpoch() < Progress.LEAVE ? Optional.of("MemberEpoch is invalid.") : Optional.empty();
+        return request.memberEpoch() < CurrentAssignment.LEAVE
+                ? Optional.of("MemberEpoch is invalid.")
+                : Optional.empty();
     }
 
-    private Optional<Refusal> ofMember(
+    private Optional<HeartbeatError> ofMember(
             ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
         return group.membership().checkIdentity(request.memberId(), null).or(() -> {
-            if (request.memberEpoch() == Progress.LEAVE) {
+            if (request.memberEpoch() == CurrentAssignment.LEAVE) {
                 group.remove(request.memberId(), nowMs);
                 var response = new ShareGroupHeartbeatResponse()
                         .memberId(request.memberId())
-                        .memberEpoch(Progress.LEAVE);
+                        .memberEpoch(CurrentAssignment.LEAVE);
                 group.group().log().afterAll(nowMs, reply(caller, response));
                 return Optional.empty();
             }
-            var member = group.roster().member(request.memberId()).orElseThrow();
+            var member = group.membershipState().member(request.memberId()).orElseThrow();
             return group.membership()
-                    .checkEpoch(member, new Claim<>(request.memberEpoch(), Set.of()))
+                    .checkEpoch(member, new ReportedAssignment<>(request.memberEpoch(), Set.of()))
                     .or(() -> stay(group, request, caller, nowMs));
         });
     }
 
-    private Optional<Refusal> stay(ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
-        var before =
-                group.roster().member(request.memberId()).map(Member::details).orElse(Subscription.BLANK);
+    private Optional<HeartbeatError> stay(
+            ShareGroup group, ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
+        var before = group.membershipState()
+                .member(request.memberId())
+                .map(Member::details)
+                .orElse(Subscription.BLANK);
         var details = before.updated(request, caller);
-        var refusal =
-                details.equals(before) ? Optional.<Refusal>empty() : checkRoom(group, request.memberId(), details);
+        var refusal = details.equals(before)
+                ? Optional.<HeartbeatError>empty()
+                : checkRoom(group, request.memberId(), details);
         if (refusal.isEmpty()) {
             var member = group.membership().put(request.memberId(), details);
             if (!details.topics().equals(before.topics())) {
@@ -79,22 +85,26 @@ record Heartbeats(Surroundings around) {
         return refusal;
     }
 
-    private Optional<Refusal> checkRoom(ShareGroup group, String memberId, Subscription details) {
+    private Optional<HeartbeatError> checkRoom(ShareGroup group, String memberId, Subscription details) {
         var maxSize = group.settings().maxSize();
-        if (group.roster().member(memberId).isEmpty() && group.roster().size() >= maxSize) {
-            return Refusal.of(
+        if (group.membershipState().member(memberId).isEmpty()
+                && group.membershipState().size() >= maxSize) {
+            return HeartbeatError.of(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "The share group has reached its maximum capacity of %s members.".formatted(maxSize));
         }
         if (group.isEmpty() && group.register().isBusy()) {
-            return Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The group's offsets are being changed.");
+            return HeartbeatError.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The group's offsets are being changed.");
         }
         if (group.group().log().isFailing()) {
             group.group().log().retry();
-            return Refusal.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator cannot write to its log.");
+            return HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator cannot write to its log.");
         }
-        var growth = group.roster().bytes(memberId, details) + group.planner().growth(details.topics());
-        return around.groups().mayGrow(group.group(), growth) ? Optional.empty() : Optional.of(Refusal.NO_MEMORY);
+        var growth = group.membershipState().bytes(memberId, details)
+                + group.planner().growth(details.topics());
+        return around.groups().mayGrow(group.group(), growth)
+                ? Optional.empty()
+                : Optional.of(HeartbeatError.NO_MEMORY);
     }
 
     private static ShareGroupHeartbeatResponse advance(
@@ -102,13 +112,15 @@ record Heartbeats(Surroundings around) {
         var settings = group.settings();
         var before = member.progress();
         group.planner().plan(settings.assignmentIntervalMs(), nowMs);
-        if (group.roster().needsTarget() || !before.hasReached(group.roster().targetEpoch())) {
+        if (group.membershipState().needsTarget()
+                || !before.hasReached(group.membershipState().targetEpoch())) {
             group.membership().grant(member, group.planner().targetOf(member), request.memberEpoch());
         }
         group.membership().extendSession(member, settings.sessionTimeoutMs(), nowMs);
 
         var assigned = member.progress().assigned().keySet();
-        var isWaiting = group.roster().needsTarget() || group.register().isBusy();
+        var isWaiting =
+                group.membershipState().needsTarget() || group.register().isBusy();
         var response = new ShareGroupHeartbeatResponse()
                 .memberId(member.id())
                 .memberEpoch(member.progress().epoch())

@@ -1,7 +1,7 @@
 package io.highwater.broker.core.group.share;
 
 import io.highwater.broker.core.group.assignor.Partition;
-import io.highwater.broker.core.group.membership.Refusal;
+import io.highwater.broker.core.group.membership.HeartbeatError;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.group.state.Topic;
 import io.highwater.broker.protocol.ErrorCode;
@@ -25,21 +25,21 @@ import java.util.function.Function;
 
 /// Moves and deletes the start offsets of share groups that have no members.
 public final class OffsetRequests {
-    private final Surroundings around;
+    private final ShareGroupContext around;
 
-    OffsetRequests(Surroundings around) {
+    OffsetRequests(ShareGroupContext around) {
         this.around = around;
     }
 
     /// Makes the group if it is new.
     public void alter(AlterShareGroupOffsetsRequest request, Caller caller, long nowMs) {
-        Function<ShareGroup, Optional<Refusal>> ifIdle =
+        Function<ShareGroup, Optional<HeartbeatError>> ifIdle =
                 group -> checkIdle(group).or(() -> alter(group, request, caller, nowMs));
         around.withGroupOrNew(request.groupId(), caller, nowMs, ifIdle)
                 .ifPresent(refusal -> reply(caller, notAltered(refusal.error()).errorMessage(refusal.message())));
     }
 
-    private Optional<Refusal> alter(
+    private Optional<HeartbeatError> alter(
             ShareGroup group, AlterShareGroupOffsetsRequest request, Caller caller, long nowMs) {
         var startOffsets = new TreeMap<Partition, Long>();
         var response = new AlterShareGroupOffsetsResponse();
@@ -48,8 +48,8 @@ public final class OffsetRequests {
         var added = startOffsets.keySet().stream()
                 .filter(one -> !register.all().contains(one))
                 .count();
-        if (!around.groups().mayGrow(group.group(), Planner.PARTITION_BYTES * added)) {
-            return Optional.of(Refusal.NO_MEMORY);
+        if (!around.groups().mayGrow(group.group(), TargetAssignmentBuilder.PARTITION_BYTES * added)) {
+            return Optional.of(HeartbeatError.NO_MEMORY);
         }
         register.change(
                 new StateChange(request.groupId(), group.newStateEpoch(nowMs), startOffsets, List.of()),
@@ -87,11 +87,12 @@ public final class OffsetRequests {
                 .ifPresent(refusal -> reply(caller, notDeleted(refusal.error()).errorMessage(refusal.message())));
     }
 
-    private Optional<Refusal> delete(ShareGroup group, DeleteShareGroupOffsetsRequest request, Caller caller) {
+    private Optional<HeartbeatError> delete(ShareGroup group, DeleteShareGroupOffsetsRequest request, Caller caller) {
         var deletions = new TreeSet<Partition>();
         var response = new DeleteShareGroupOffsetsResponse();
         request.topics().forEach(topic -> response.responses().add(resolve(group, topic.topicName(), deletions)));
-        var change = new StateChange(request.groupId(), group.roster().epoch(), Map.of(), List.copyOf(deletions));
+        var change =
+                new StateChange(request.groupId(), group.membershipState().epoch(), Map.of(), List.copyOf(deletions));
         group.register().change(change, error -> reply(caller, error == ErrorCode.NONE ? response : notDeleted(error)));
         return Optional.empty();
     }
@@ -111,12 +112,12 @@ public final class OffsetRequests {
         return answer.topicId(topic.id());
     }
 
-    private static Optional<Refusal> checkIdle(ShareGroup group) {
+    private static Optional<HeartbeatError> checkIdle(ShareGroup group) {
         if (!group.isEmpty()) {
-            return Refusal.of(ErrorCode.NON_EMPTY_GROUP, "The group is not empty.");
+            return HeartbeatError.of(ErrorCode.NON_EMPTY_GROUP, "The group is not empty.");
         }
         return group.register().isBusy()
-                ? Refusal.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The group's offsets are being changed.")
+                ? HeartbeatError.of(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The group's offsets are being changed.")
                 : Optional.empty();
     }
 

@@ -2,8 +2,8 @@ package io.highwater.broker.core.group.share;
 
 import io.highwater.broker.core.group.assignor.Partition;
 import io.highwater.broker.core.group.membership.Membership;
-import io.highwater.broker.core.group.membership.Roster;
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.membership.MembershipState;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.core.group.state.Group;
 import io.highwater.broker.core.group.state.GroupKind;
 import io.highwater.broker.protocol.ErrorCode;
@@ -25,20 +25,20 @@ public final class ShareGroup implements GroupKind {
     private static final String TYPE = "share";
 
     private final Group group;
-    private final Surroundings around;
-    private final Roster<Subscription, Partition> roster;
+    private final ShareGroupContext around;
+    private final MembershipState<Subscription, Partition> membershipState;
     private final Membership<Subscription, Partition> membership;
-    private final PartitionRegister register;
-    private final Planner planner;
+    private final StatePartitionMetadata register;
+    private final TargetAssignmentBuilder planner;
     private boolean isDead;
 
-    ShareGroup(Group group, Surroundings around) {
+    ShareGroup(Group group, ShareGroupContext around) {
         this.group = group;
         this.around = around;
-        this.roster = new Roster<>(group, (_, _) -> {});
-        this.membership = new Membership<>(group, roster, new ShareRecords(group.id()), around.effects());
-        this.register = new PartitionRegister(group, around);
-        this.planner = new Planner(group, roster, membership, register, around);
+        this.membershipState = new MembershipState<>(group, (_, _) -> {});
+        this.membership = new Membership<>(group, membershipState, new ShareRecords(group.id()), around.effects());
+        this.register = new StatePartitionMetadata(group, around);
+        this.planner = new TargetAssignmentBuilder(group, membershipState, membership, register, around);
     }
 
     // ---- its parts
@@ -47,19 +47,19 @@ public final class ShareGroup implements GroupKind {
         return group;
     }
 
-    Roster<Subscription, Partition> roster() {
-        return roster;
+    MembershipState<Subscription, Partition> membershipState() {
+        return membershipState;
     }
 
     Membership<Subscription, Partition> membership() {
         return membership;
     }
 
-    PartitionRegister register() {
+    StatePartitionMetadata register() {
         return register;
     }
 
-    Planner planner() {
+    TargetAssignmentBuilder planner() {
         return planner;
     }
 
@@ -86,15 +86,16 @@ public final class ShareGroup implements GroupKind {
     @Override
     public long bytes() {
         return BYTES
-                + roster.bytes()
-                + Planner.PARTITION_BYTES * (roster.unitCount() + register.all().size());
+                + membershipState.bytes()
+                + TargetAssignmentBuilder.PARTITION_BYTES
+                        * (membershipState.unitCount() + register.all().size());
     }
 
     // ---- events
 
     /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
     public void onLoaded(long nowMs) {
-        register.onLoaded(roster.epoch());
+        register.onLoaded(membershipState.epoch());
         membership.onLoaded();
         membership.startDeadlines(_ -> settings().sessionTimeoutMs(), nowMs);
     }
@@ -105,7 +106,7 @@ public final class ShareGroup implements GroupKind {
 
     /// A member has left or timed out.
     public void remove(String memberId, long nowMs) {
-        roster.member(memberId).ifPresent(member -> {
+        membershipState.member(memberId).ifPresent(member -> {
             membership.remove(member);
             raiseEpoch(nowMs);
         });
@@ -113,10 +114,10 @@ public final class ShareGroup implements GroupKind {
 
     /// A state epoch that no change has had. It must not exceed the group's epoch, or Apache Kafka would be fenced.
     int newStateEpoch(long nowMs) {
-        if (register.lastStateEpoch() >= roster.epoch()) {
+        if (register.lastStateEpoch() >= membershipState.epoch()) {
             raiseEpoch(nowMs);
         }
-        return roster.epoch();
+        return membershipState.epoch();
     }
 
     private void raiseEpoch(long nowMs) {
@@ -163,7 +164,7 @@ public final class ShareGroup implements GroupKind {
 
     @Override
     public boolean isEmpty() {
-        return roster.size() == 0;
+        return membershipState.size() == 0;
     }
 
     @Override
@@ -183,11 +184,12 @@ public final class ShareGroup implements GroupKind {
 
     @Override
     public void dissolve(Consumer<ErrorCode> then) {
-        register.change(new StateChange(group.id(), roster.epoch(), Map.of(), List.copyOf(register.all())), then);
+        register.change(
+                new StateChange(group.id(), membershipState.epoch(), Map.of(), List.copyOf(register.all())), then);
     }
 
     @Override
-    public List<Entry> tombstones() {
+    public List<CoordinatorRecord> tombstones() {
         return Stream.concat(membership.tombstones().stream(), new ShareRecords(group.id()).groupTombstones())
                 .toList();
     }

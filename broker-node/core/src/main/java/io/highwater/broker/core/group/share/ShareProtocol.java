@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// The requests and records of share groups.
 public final class ShareProtocol {
     private final List<StateChange> changes = new ArrayList<>();
-    private final Surroundings around;
+    private final ShareGroupContext around;
 
     /// @param settings those that count for a group now, by its id
     public ShareProtocol(Function<String, ShareSettings> settings, Topics topics, Groups groups, Effects effects) {
-        this.around = new Surroundings(groups, effects, topics, settings, changes::add);
+        this.around = new ShareGroupContext(groups, effects, topics, settings, changes::add);
     }
 
     public void onHeartbeat(ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
@@ -88,10 +88,12 @@ public final class ShareProtocol {
         }
         return described
                 .groupState(group.state())
-                .groupEpoch(group.roster().epoch())
-                .assignmentEpoch(group.roster().targetEpoch())
+                .groupEpoch(group.membershipState().epoch())
+                .assignmentEpoch(group.membershipState().targetEpoch())
                 .assignorName(SimpleAssignor.NAME)
-                .members(group.roster().members().stream().map(this::describe).toList());
+                .members(group.membershipState().members().stream()
+                        .map(this::describe)
+                        .toList());
     }
 
     /// Topics that are gone have no name and are left out.

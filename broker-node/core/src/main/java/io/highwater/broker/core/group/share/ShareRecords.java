@@ -1,9 +1,9 @@
 package io.highwater.broker.core.group.share;
 
 import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
 import io.highwater.broker.core.group.membership.MemberRecords;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.state.Entry;
+import io.highwater.broker.core.group.state.CoordinatorRecord;
 import io.highwater.broker.protocol.coordinator.ShareGroupCurrentMemberAssignmentKey;
 import io.highwater.broker.protocol.coordinator.ShareGroupCurrentMemberAssignmentValue;
 import io.highwater.broker.protocol.coordinator.ShareGroupMemberMetadataKey;
@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /// The records of one share group's members, in Apache Kafka's format. [ShareReplay] reads them.
 record ShareRecords(String groupId) implements MemberRecords<Subscription, Partition> {
     @Override
-    public Entry groupEpoch(int epoch, long metadataHash) {
-        return new Entry(
+    public CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
+        return new CoordinatorRecord(
                 new ShareGroupMetadataKey().groupId(groupId),
                 new ShareGroupMetadataValue().epoch(epoch).metadataHash(metadataHash));
     }
 
     @Override
-    public Entry targetEpoch(int epoch, long assignedAtMs) {
-        return new Entry(
+    public CoordinatorRecord targetEpoch(int epoch, long assignedAtMs) {
+        return new CoordinatorRecord(
                 new ShareGroupTargetAssignmentMetadataKey().groupId(groupId),
                 new ShareGroupTargetAssignmentMetadataValue()
                         .assignmentEpoch(epoch)
@@ -38,12 +38,12 @@ record ShareRecords(String groupId) implements MemberRecords<Subscription, Parti
     }
 
     @Override
-    public Entry details(String memberId, @Nullable Subscription details) {
+    public CoordinatorRecord details(String memberId, @Nullable Subscription details) {
         var key = new ShareGroupMemberMetadataKey().groupId(groupId).memberId(memberId);
         if (details == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
-        return new Entry(
+        return new CoordinatorRecord(
                 key,
                 new ShareGroupMemberMetadataValue()
                         .rackId(details.rackId())
@@ -53,31 +53,31 @@ record ShareRecords(String groupId) implements MemberRecords<Subscription, Parti
     }
 
     @Override
-    public Entry target(String memberId, @Nullable SortedSet<Partition> target) {
+    public CoordinatorRecord target(String memberId, @Nullable SortedSet<Partition> target) {
         var key = new ShareGroupTargetAssignmentMemberKey().groupId(groupId).memberId(memberId);
         if (target == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
         var topics = Partition.byTopic(
                 target,
                 (id, indexes) -> new ShareGroupTargetAssignmentMemberValue.TopicPartition()
                         .topicId(id)
                         .partitions(indexes));
-        return new Entry(key, new ShareGroupTargetAssignmentMemberValue().topicPartitions(topics));
+        return new CoordinatorRecord(key, new ShareGroupTargetAssignmentMemberValue().topicPartitions(topics));
     }
 
     @Override
-    public Entry progress(String memberId, @Nullable Progress<Partition> progress) {
+    public CoordinatorRecord progress(String memberId, @Nullable CurrentAssignment<Partition> progress) {
         var key = new ShareGroupCurrentMemberAssignmentKey().groupId(groupId).memberId(memberId);
         if (progress == null) {
-            return Entry.tombstone(key);
+            return CoordinatorRecord.tombstone(key);
         }
         var topics = Partition.byTopic(
                 progress.assigned().keySet(),
                 (id, indexes) -> new ShareGroupCurrentMemberAssignmentValue.TopicPartitions()
                         .topicId(id)
                         .partitions(indexes));
-        return new Entry(
+        return new CoordinatorRecord(
                 key,
                 new ShareGroupCurrentMemberAssignmentValue()
                         .memberEpoch(progress.epoch())
@@ -87,10 +87,10 @@ record ShareRecords(String groupId) implements MemberRecords<Subscription, Parti
     }
 
     /// What follows the tombstones of the members.
-    Stream<Entry> groupTombstones() {
+    Stream<CoordinatorRecord> groupTombstones() {
         return Stream.of(
-                Entry.tombstone(new ShareGroupTargetAssignmentMetadataKey().groupId(groupId)),
-                Entry.tombstone(new ShareGroupStatePartitionMetadataKey().groupId(groupId)),
-                Entry.tombstone(new ShareGroupMetadataKey().groupId(groupId)));
+                CoordinatorRecord.tombstone(new ShareGroupTargetAssignmentMetadataKey().groupId(groupId)),
+                CoordinatorRecord.tombstone(new ShareGroupStatePartitionMetadataKey().groupId(groupId)),
+                CoordinatorRecord.tombstone(new ShareGroupMetadataKey().groupId(groupId)));
     }
 }

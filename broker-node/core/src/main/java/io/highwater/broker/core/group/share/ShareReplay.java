@@ -1,8 +1,8 @@
 package io.highwater.broker.core.group.share;
 
 import io.highwater.broker.core.group.assignor.Partition;
-import io.highwater.broker.core.group.membership.Progress;
-import io.highwater.broker.core.group.membership.Roster;
+import io.highwater.broker.core.group.membership.CurrentAssignment;
+import io.highwater.broker.core.group.membership.MembershipState;
 import io.highwater.broker.core.group.state.Groups;
 import io.highwater.broker.protocol.coordinator.ShareGroupCurrentMemberAssignmentKey;
 import io.highwater.broker.protocol.coordinator.ShareGroupCurrentMemberAssignmentValue;
@@ -24,26 +24,28 @@ import java.util.function.Function;
 
 /// Rebuilds share groups from their records. Compaction leaves the last record of each key, so any of them may come
 /// first, and a tombstone may come for what was never seen.
-record ShareReplay(Surroundings around) {
+record ShareReplay(ShareGroupContext around) {
     void put(Message key, Message value, String owner) {
         Function<String, ShareGroup> group = groupId -> around.findOrCreate(groupId, owner, Groups.UNKNOWN_TIME);
-        var roster = group.andThen(ShareGroup::roster);
+        var membershipState = group.andThen(ShareGroup::membershipState);
         switch (key) {
             case ShareGroupMetadataKey of
             when value instanceof ShareGroupMetadataValue recorded ->
-                roster.apply(of.groupId()).setEpoch(recorded.epoch(), recorded.metadataHash());
+                membershipState.apply(of.groupId()).setEpoch(recorded.epoch(), recorded.metadataHash());
             case ShareGroupTargetAssignmentMetadataKey of
             when value instanceof ShareGroupTargetAssignmentMetadataValue recorded ->
-                roster.apply(of.groupId()).setTargetEpoch(recorded.assignmentEpoch(), recorded.assignmentTimestamp());
+                membershipState
+                        .apply(of.groupId())
+                        .setTargetEpoch(recorded.assignmentEpoch(), recorded.assignmentTimestamp());
             case ShareGroupMemberMetadataKey of
             when value instanceof ShareGroupMemberMetadataValue recorded ->
-                roster.apply(of.groupId()).put(of.memberId(), subscription(recorded));
+                membershipState.apply(of.groupId()).put(of.memberId(), subscription(recorded));
             case ShareGroupTargetAssignmentMemberKey of
             when value instanceof ShareGroupTargetAssignmentMemberValue recorded ->
-                roster.apply(of.groupId()).setTarget(of.memberId(), target(recorded));
+                membershipState.apply(of.groupId()).setTarget(of.memberId(), target(recorded));
             case ShareGroupCurrentMemberAssignmentKey of
             when value instanceof ShareGroupCurrentMemberAssignmentValue recorded ->
-                setProgress(roster.apply(of.groupId()), of.memberId(), recorded);
+                setProgress(membershipState.apply(of.groupId()), of.memberId(), recorded);
             case ShareGroupStatePartitionMetadataKey of
             when value instanceof ShareGroupStatePartitionMetadataValue recorded ->
                 group.apply(of.groupId()).register().replay(recorded);
@@ -56,16 +58,18 @@ record ShareReplay(Surroundings around) {
         switch (key) {
             case ShareGroupMetadataKey of -> around.groups().replayEnd(of.groupId(), ShareGroup.class);
             case ShareGroupMemberMetadataKey of ->
-                roster(of.groupId())
-                        .ifPresent(roster -> roster.member(of.memberId()).ifPresent(roster::remove));
+                membershipState(of.groupId())
+                        .ifPresent(membershipState ->
+                                membershipState.member(of.memberId()).ifPresent(membershipState::remove));
             case ShareGroupTargetAssignmentMemberKey of ->
-                roster(of.groupId()).ifPresent(roster -> roster.setTarget(of.memberId(), null));
+                membershipState(of.groupId())
+                        .ifPresent(membershipState -> membershipState.setTarget(of.memberId(), null));
             default -> {}
         }
     }
 
-    private Optional<Roster<Subscription, Partition>> roster(String groupId) {
-        return around.groups().find(groupId, ShareGroup.class).map(ShareGroup::roster);
+    private Optional<MembershipState<Subscription, Partition>> membershipState(String groupId) {
+        return around.groups().find(groupId, ShareGroup.class).map(ShareGroup::membershipState);
     }
 
     private static Subscription subscription(ShareGroupMemberMetadataValue recorded) {
@@ -78,16 +82,18 @@ record ShareReplay(Surroundings around) {
     }
 
     private static void setProgress(
-            Roster<Subscription, Partition> roster, String memberId, ShareGroupCurrentMemberAssignmentValue recorded) {
+            MembershipState<Subscription, Partition> membershipState,
+            String memberId,
+            ShareGroupCurrentMemberAssignmentValue recorded) {
         var assigned = new TreeMap<Partition, Integer>();
         Partition.of(recorded.assignedPartitions(), topic -> topic.topicId(), topic -> topic.partitions())
                 .forEach(partition -> assigned.put(partition, recorded.memberEpoch()));
-        roster.setProgress(
-                roster.member(memberId).orElseGet(() -> roster.put(memberId, Subscription.BLANK)),
-                new Progress<>(
+        membershipState.setProgress(
+                membershipState.member(memberId).orElseGet(() -> membershipState.put(memberId, Subscription.BLANK)),
+                new CurrentAssignment<>(
                         recorded.memberEpoch(),
                         recorded.previousMemberEpoch(),
-                        Progress.State.STABLE,
+                        CurrentAssignment.State.STABLE,
                         assigned,
                         new TreeMap<>()));
     }

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.share;
 
-import io.highwater.broker.core.group.membership.Details;
+import io.highwater.broker.core.group.membership.MemberMetadata;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.protocol.message.ShareGroupHeartbeatRequest;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param topics sorted and each once
 record Subscription(@Nullable String rackId, String clientId, String clientHost, List<String> topics)
-        implements Details {
+        implements MemberMetadata {
     /// Of a member that has said nothing yet.
     static final Subscription BLANK = new Subscription(null, "", "", List.of());
 

@@ -12,7 +12,7 @@ public interface Effects {
     ///
     /// @param owner    the user that the group belongs to
     /// @param producer whose transaction the batch is part of; [ProducerIdAndEpoch#NONE] for none
-    void append(List<Entry> entries, String owner, ProducerIdAndEpoch producer, Completion completion);
+    void append(List<CoordinatorRecord> entries, String owner, ProducerIdAndEpoch producer, Completion completion);
 
     /// Sets or moves a deadline. Moving it further away costs the host nothing.
     void schedule(Deadline deadline, long atMs);

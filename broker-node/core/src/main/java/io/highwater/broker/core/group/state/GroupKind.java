@@ -64,7 +64,7 @@ public interface GroupKind {
     }
 
     /// The tombstones of all its records, in an order that Apache Kafka can replay.
-    List<Entry> tombstones();
+    List<CoordinatorRecord> tombstones();
 
     /// The empty group is being deleted: clients are asked to come back later.
     void doom();

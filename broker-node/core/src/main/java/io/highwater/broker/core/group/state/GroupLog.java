@@ -20,7 +20,7 @@ public final class GroupLog {
     /// So many entries may pile up while the log fails, before they are compacted.
     private static final int MAX_BACKLOG = 1_000;
 
-    private final BiConsumer<List<Entry>, Completion> append;
+    private final BiConsumer<List<CoordinatorRecord>, Completion> append;
     private final Runnable onWork;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(2);
     private long lastNumber;
@@ -31,7 +31,7 @@ public final class GroupLog {
     private static final class Batch {
         final long number;
         final boolean isRepeated;
-        final List<Entry> entries = new ArrayList<>();
+        final List<CoordinatorRecord> entries = new ArrayList<>();
         final List<Completion> waiting = new ArrayList<>();
         boolean isOpen;
 
@@ -43,7 +43,7 @@ public final class GroupLog {
 
         /// Leaves the last entry of each key, as the log's cleaner will.
         void compact() {
-            var last = new LinkedHashMap<Message, Entry>();
+            var last = new LinkedHashMap<Message, CoordinatorRecord>();
             entries.forEach(entry -> last.putLast(entry.key(), entry));
             entries.clear();
             entries.addAll(last.values());
@@ -51,13 +51,13 @@ public final class GroupLog {
     }
 
     /// @param onWork hears that [#flush] has something to do
-    GroupLog(BiConsumer<List<Entry>, Completion> append, Runnable onWork) {
+    GroupLog(BiConsumer<List<CoordinatorRecord>, Completion> append, Runnable onWork) {
         this.append = append;
         this.onWork = onWork;
     }
 
     /// Writes a record, however many tries that takes. Returns its position for [#after].
-    public long put(Entry entry) {
+    public long put(CoordinatorRecord entry) {
         var last = batches.peekLast();
         var batch = last != null && last.isOpen ? last : add(true);
         batch.entries.add(entry);
@@ -65,7 +65,7 @@ public final class GroupLog {
     }
 
     /// Tries once to write the entries as one batch.
-    public void attempt(List<Entry> entries, Completion completion) {
+    public void attempt(List<CoordinatorRecord> entries, Completion completion) {
         var batch = add(false);
         batch.entries.addAll(entries);
         batch.waiting.add(completion);

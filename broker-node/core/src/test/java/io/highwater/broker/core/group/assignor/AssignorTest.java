@@ -23,10 +23,11 @@ class AssignorTest {
 
     @Test
     void rangeGivesTheSameNumbersOfEachTopicAndStaticMembersComeFirst() {
-        var members =
-                List.of(new Audience.Candidate("a", null, Set.of()), new Audience.Candidate("b", "static", Set.of()));
+        var members = List.of(
+                new SubscriptionGroup.Candidate("a", null, Set.of()),
+                new SubscriptionGroup.Candidate("b", "static", Set.of()));
 
-        var targets = Assignor.RANGE.assign(List.of(new Audience(List.of(ORDERS, PAYMENTS), members)));
+        var targets = Assignor.RANGE.assign(List.of(new SubscriptionGroup(List.of(ORDERS, PAYMENTS), members)));
 
         assertThat(targets.get("b")).extracting(Partition::index).containsExactly(0, 1, 2, 0, 1, 2);
         assertThat(targets.get("a")).extracting(Partition::index).containsExactly(3, 4, 3, 4);
@@ -37,7 +38,7 @@ class AssignorTest {
         var random = new Random(1);
         var topics = List.of(new Topic("large", new Uuid(1, 3), 61), ORDERS);
         var members = new ArrayList<>(List.of("first"));
-        var before = Assignor.UNIFORM.assign(List.of(audience(topics, members, Map.of())));
+        var before = Assignor.UNIFORM.assign(List.of(subscriptionGroup(topics, members, Map.of())));
         for (var step = 0; step < 300; step++) {
             var leaves = members.size() > 1 && random.nextInt(5) < 2;
             var changed = leaves ? members.remove(random.nextInt(members.size())) : "member-" + step;
@@ -45,7 +46,7 @@ class AssignorTest {
                 members.add(changed);
             }
 
-            var after = Assignor.UNIFORM.assign(List.of(audience(topics, members, before)));
+            var after = Assignor.UNIFORM.assign(List.of(subscriptionGroup(topics, members, before)));
 
             var each = 66 / members.size();
             assertThat(after.values()).allMatch(target -> target.size() == each || target.size() == each + 1);
@@ -68,7 +69,7 @@ class AssignorTest {
                     .limit(random.nextInt(1, 8))
                     .toList();
 
-            var targets = assignor.assign(audiences(wishes, Map.of()));
+            var targets = assignor.assign(subscriptionGroups(wishes, Map.of()));
 
             assertThat(targets.values().stream().flatMap(Set::stream))
                     .doesNotHaveDuplicates()
@@ -84,7 +85,7 @@ class AssignorTest {
                     assertThat(fewest(wishes, targets, partition)).isGreaterThanOrEqualTo(target.size() - 1);
                 }
             }));
-            assertThat(assignor.assign(audiences(wishes, targets))).isEqualTo(targets);
+            assertThat(assignor.assign(subscriptionGroups(wishes, targets))).isEqualTo(targets);
         }
     }
 
@@ -98,18 +99,19 @@ class AssignorTest {
                 .orElseThrow();
     }
 
-    private static List<Audience> audiences(List<List<Topic>> wishes, Map<String, SortedSet<Partition>> before) {
+    private static List<SubscriptionGroup> subscriptionGroups(
+            List<List<Topic>> wishes, Map<String, SortedSet<Partition>> before) {
         return IntStream.range(0, wishes.size())
-                .mapToObj(i -> audience(wishes.get(i), List.of(Integer.toString(i)), before))
+                .mapToObj(i -> subscriptionGroup(wishes.get(i), List.of(Integer.toString(i)), before))
                 .toList();
     }
 
-    private static Audience audience(
+    private static SubscriptionGroup subscriptionGroup(
             List<Topic> topics, List<String> members, Map<String, SortedSet<Partition>> before) {
-        return new Audience(
+        return new SubscriptionGroup(
                 topics,
                 members.stream()
-                        .map(id -> new Audience.Candidate(id, null, before.getOrDefault(id, new TreeSet<>())))
+                        .map(id -> new SubscriptionGroup.Candidate(id, null, before.getOrDefault(id, new TreeSet<>())))
                         .toList());
     }
 

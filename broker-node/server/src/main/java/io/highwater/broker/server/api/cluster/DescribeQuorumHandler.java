@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.cluster;
 
 import io.highwater.broker.core.controller.image.InternalTopics;
-import io.highwater.broker.core.raft.Leadership.Progress;
+import io.highwater.broker.core.raft.LeaderState.ReplicaProgress;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;
 import io.highwater.broker.protocol.ApiKey;
@@ -111,7 +111,7 @@ public record DescribeQuorumHandler(Quorum quorum) implements Handler<DescribeQu
         return ms < 0 ? -1 : ms + status.clockMs();
     }
 
-    private static ReplicaState state(Progress replica, QuorumStatus status) {
+    private static ReplicaState state(ReplicaProgress replica, QuorumStatus status) {
         return new ReplicaState()
                 .replicaId(replica.replica().id())
                 .replicaDirectoryId(replica.replica().directoryId())

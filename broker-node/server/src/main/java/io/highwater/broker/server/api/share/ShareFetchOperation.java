@@ -1,6 +1,6 @@
 package io.highwater.broker.server.api.share;
 
-import io.highwater.broker.core.share.Demand;
+import io.highwater.broker.core.share.FetchBudget;
 import io.highwater.broker.core.share.state.SharePartitionKey;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.protocol.ErrorCode;
@@ -29,7 +29,7 @@ final class ShareFetchOperation {
 
     private final Call call;
     private final ShareSession session;
-    private final Demand demand;
+    private final FetchBudget demand;
     private final int maxWaitMs;
     private final Map<SharePartitionKey, Acquisition> found = new LinkedHashMap<>();
     private final List<ShareSession.Link> served = new ArrayList<>();
@@ -45,7 +45,7 @@ final class ShareFetchOperation {
     ShareFetchOperation(Call call, ShareSession session, ShareFetchRequest request, int maxBytes) {
         this.call = call;
         this.session = session;
-        this.demand = new Demand(session.id(), request.maxRecords(), request.shareAcquireMode() == RECORD_LIMIT);
+        this.demand = new FetchBudget(session.id(), request.maxRecords(), request.shareAcquireMode() == RECORD_LIMIT);
         this.maxWaitMs = Math.min(request.maxWaitMs(), MAX_WAIT_MS);
         this.mayWait = maxWaitMs > 0;
         this.bytesLeft = Math.max(1, Math.min(request.maxBytes(), maxBytes));

@@ -5,7 +5,7 @@ import static io.highwater.broker.core.controller.security.AclOperation.WRITE;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 import static io.highwater.broker.core.controller.security.ResourceType.TRANSACTIONAL_ID;
 
-import io.highwater.broker.core.transaction.Grant;
+import io.highwater.broker.core.transaction.ProducerIdResult;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
@@ -48,19 +48,20 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
                         .producerEpoch(grant.producer().epoch()));
     }
 
-    private CompletionStage<Grant> grant(Call call, InitProducerIdRequest request) {
+    private CompletionStage<ProducerIdResult> grant(Call call, InitProducerIdRequest request) {
         String transactionalId = request.transactionalId();
         if (transactionalId != null && !call.may(WRITE, TRANSACTIONAL_ID, transactionalId)) {
-            return CompletableFuture.completedFuture(Grant.refused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
+            return CompletableFuture.completedFuture(
+                    ProducerIdResult.refused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
         }
         if (transactionalId == null
                 && !call.rights().hasOnAny(WRITE, TOPIC)
                 && !call.rights().allow(IDEMPOTENT_WRITE)) {
-            return CompletableFuture.completedFuture(Grant.refused(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+            return CompletableFuture.completedFuture(ProducerIdResult.refused(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
         }
         var current = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         if ((current.id() == ProducerIdAndEpoch.NONE.id()) != (current.epoch() == ProducerIdAndEpoch.NONE.epoch())) {
-            return CompletableFuture.completedFuture(Grant.refused(ErrorCode.INVALID_REQUEST));
+            return CompletableFuture.completedFuture(ProducerIdResult.refused(ErrorCode.INVALID_REQUEST));
         }
 
         if (transactionalId != null) {
@@ -71,7 +72,7 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
         return producerIds
                 .next()
                 .handle((id, error) -> error == null
-                        ? Grant.of(new ProducerIdAndEpoch(id, (short) 0))
-                        : Grant.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
+                        ? ProducerIdResult.of(new ProducerIdAndEpoch(id, (short) 0))
+                        : ProducerIdResult.refused(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
     }
 }

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.transaction;
 
-import io.highwater.broker.core.transaction.Marker;
 import io.highwater.broker.core.transaction.TransactionVersion;
+import io.highwater.broker.core.transaction.TxnMarker;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -44,7 +44,7 @@ public final class WriteTxnMarkersHandler implements Handler<WriteTxnMarkersRequ
     }
 
     private CompletionStage<WritableTxnMarkerResult> write(Call call, WritableTxnMarker asked) {
-        var marker = new Marker(
+        var marker = new TxnMarker(
                 new ProducerIdAndEpoch(asked.producerId(), asked.producerEpoch()),
                 asked.transactionResult(),
                 TransactionVersion.of(asked.transactionVersion()));

@@ -7,7 +7,7 @@ import io.highwater.broker.core.group.GroupRecordCodec;
 import io.highwater.broker.core.group.GroupTimer;
 import io.highwater.broker.core.group.RequestContext;
 import io.highwater.broker.core.group.share.StateChange;
-import io.highwater.broker.core.transaction.Marker;
+import io.highwater.broker.core.transaction.TxnMarker;
 import io.highwater.broker.log.producer.TransactionMarker;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
@@ -113,7 +113,7 @@ final class GroupHost implements Host {
     }
 
     /// Writes a marker, with which the offsets of its transaction take effect or are dropped.
-    CompletionStage<ErrorCode> endTransaction(Marker marker, int coordinatorEpoch) {
+    CompletionStage<ErrorCode> endTransaction(TxnMarker marker, int coordinatorEpoch) {
         return transactions.end(marker, coordinatorEpoch).thenApply(error -> {
             if (error == ErrorCode.NONE) {
                 coordinator.onTransactionEnded(marker.producer().id(), marker.commits());

@@ -4,7 +4,7 @@ import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.group.GroupCoordinator;
 import io.highwater.broker.core.group.GroupSettings;
 import io.highwater.broker.core.limit.Budget;
-import io.highwater.broker.core.transaction.Marker;
+import io.highwater.broker.core.transaction.TxnMarker;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.TopicPartition;
@@ -109,7 +109,7 @@ public final class Groups {
     }
 
     /// Writes a marker to a partition of the offsets topic; completes when it is committed and has taken effect.
-    public CompletionStage<ErrorCode> endTransaction(TopicPartition id, Marker marker, int coordinatorEpoch) {
+    public CompletionStage<ErrorCode> endTransaction(TopicPartition id, TxnMarker marker, int coordinatorEpoch) {
         return coordinators.askAt(
                 id, host -> host.endTransaction(marker, coordinatorEpoch), _ -> ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }

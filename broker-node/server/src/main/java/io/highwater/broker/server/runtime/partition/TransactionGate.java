@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.partition;
 
-import io.highwater.broker.core.transaction.Marker;
 import io.highwater.broker.core.transaction.TransactionVersion;
+import io.highwater.broker.core.transaction.TxnMarker;
 import io.highwater.broker.log.producer.ProducerState;
 import io.highwater.broker.log.producer.TransactionMarker;
 import io.highwater.broker.protocol.ErrorCode;
@@ -93,7 +93,7 @@ public final class TransactionGate {
     }
 
     /// Appends a marker; completes on this shard when it is committed.
-    public CompletionStage<ErrorCode> end(Marker marker, int coordinatorEpoch) {
+    public CompletionStage<ErrorCode> end(TxnMarker marker, int coordinatorEpoch) {
         ErrorCode refusal = check(marker, coordinatorEpoch);
         if (refusal != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(refusal);
@@ -112,7 +112,7 @@ public final class TransactionGate {
         }
     }
 
-    private ErrorCode check(Marker marker, int coordinatorEpoch) {
+    private ErrorCode check(TxnMarker marker, int coordinatorEpoch) {
         if (marker.producer().id() < 0 || marker.producer().epoch() < 0) {
             return ErrorCode.INVALID_PRODUCER_EPOCH;
         }
@@ -127,7 +127,7 @@ public final class TransactionGate {
     }
 
     /// A marker of version 2 has the epoch of the next transaction, and must not end that one if it comes twice.
-    private static boolean isLate(Marker marker, ProducerState known) {
+    private static boolean isLate(TxnMarker marker, ProducerState known) {
         short epoch = marker.producer().epoch();
         boolean mustBeNewer =
                 marker.version() == TransactionVersion.V2 && known.hasOpenTransaction() && epoch < Short.MAX_VALUE;

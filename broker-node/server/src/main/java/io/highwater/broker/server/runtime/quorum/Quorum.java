@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.raft.Election;
+import io.highwater.broker.core.raft.ElectionState;
 import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.Raft;
 import io.highwater.broker.core.raft.RaftEffect;
@@ -107,7 +107,7 @@ public final class Quorum {
         VoterSet voters =
                 log.voters().isEmpty() ? configured : log.voters().getLast().voters();
         boolean isAlone = voters.size() == 1 && voters.contains(self);
-        Election persisted = state.read(log.end().epoch(), isAlone);
+        ElectionState persisted = state.read(log.end().epoch(), isAlone);
         this.raft = new Raft(self, configured, log, persisted, settings, random, shard.monotonicMs());
         this.refusals = new Refusals(self.id());
         this.ownVote = new OwnVote(self, log, this.addresses, raft::voters, this::tellLeader, shard);

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.quorum;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.raft.Election;
+import io.highwater.broker.core.raft.ElectionState;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.Seal;
@@ -38,9 +38,9 @@ final class QuorumState {
     /// @param logEpoch the newest epoch in the log, for logs from before there were elections
     /// @param isAlone  whether no other node votes: then an epoch begins in the log before it is noted here, and a
     /// crash may come in between
-    Election read(int logEpoch, boolean isAlone) {
+    ElectionState read(int logEpoch, boolean isAlone) {
         if (!disk.exists(file)) {
-            return new Election(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());
+            return new ElectionState(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());
         }
         String text = Seal.read(disk, file)
                 .orElseThrow(() -> new DamagedMetadataException(file, "it is not what was written"));
@@ -48,13 +48,13 @@ final class QuorumState {
         int leaderId = number(text, "leaderId");
         int votedId = number(text, "votedId");
         if (epoch < logEpoch && isAlone) {
-            return new Election(logEpoch, OptionalInt.empty(), Optional.empty());
+            return new ElectionState(logEpoch, OptionalInt.empty(), Optional.empty());
         }
         if (epoch < logEpoch) {
             throw new DamagedMetadataException(
                     file, "it knows epoch %s, but the log has records of epoch %s".formatted(epoch, logEpoch));
         }
-        return new Election(
+        return new ElectionState(
                 epoch,
                 leaderId == NO_NODE ? OptionalInt.empty() : OptionalInt.of(leaderId),
                 votedId == NO_NODE ? Optional.empty() : Optional.of(new ReplicaKey(votedId, votedDirectory(text))));
@@ -76,7 +76,7 @@ final class QuorumState {
     }
 
     /// Returns when it is durable. Blocking.
-    void write(Election election) {
+    void write(ElectionState election) {
         int votedId = election.votedFor().map(ReplicaKey::id).orElse(NO_NODE);
         Uuid votedDirectory = election.votedFor().map(ReplicaKey::directoryId).orElse(Uuid.ZERO);
         String text = "{\"leaderId\":" + election.leaderId().orElse(NO_NODE)

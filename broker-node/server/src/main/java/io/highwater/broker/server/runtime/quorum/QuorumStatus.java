@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.raft.Leadership.Progress;
+import io.highwater.broker.core.raft.LeaderState.ReplicaProgress;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.VoterSet;
 import java.util.Collection;
@@ -22,6 +22,6 @@ public record QuorumStatus(
         long highWatermark,
         long nextOffset,
         VoterSet voters,
-        Collection<Progress> replicas,
+        Collection<ReplicaProgress> replicas,
         long nowMs,
         long clockMs) {}

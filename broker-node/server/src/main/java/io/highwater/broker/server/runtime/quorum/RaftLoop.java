@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-import io.highwater.broker.core.raft.Election;
+import io.highwater.broker.core.raft.ElectionState;
 import io.highwater.broker.core.raft.Raft;
 import io.highwater.broker.core.raft.RaftEffect;
 import io.highwater.broker.core.raft.RaftEvent;
@@ -104,7 +104,7 @@ final class RaftLoop {
                 RaftEffect effect = effects.pollFirst();
                 if (effect == null) {
                     take(arrivals.removeFirst());
-                } else if (effect instanceof RaftEffect.Persist(Election election)) {
+                } else if (effect instanceof RaftEffect.Persist(ElectionState election)) {
                     if (!(effects.peekFirst() instanceof RaftEffect.Persist)) {
                         persist(election);
                         return;
@@ -138,7 +138,7 @@ final class RaftLoop {
         }
     }
 
-    private void persist(Election election) {
+    private void persist(ElectionState election) {
         background
                 .flush(shard, () -> {
                     state.write(election);

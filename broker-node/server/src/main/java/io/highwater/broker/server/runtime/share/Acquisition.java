@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.share;
 
-import io.highwater.broker.core.share.Demand;
+import io.highwater.broker.core.share.FetchBudget;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ShareFetchResponse.AcquiredRecords;
@@ -19,7 +19,7 @@ public record Acquisition(
     ///
     /// @param minBytes nothing is acquired while the partition has less
     /// @param maxBytes may be exceeded by the first batch
-    public record Wish(Demand demand, int minBytes, int maxBytes) {}
+    public record Wish(FetchBudget demand, int minBytes, int maxBytes) {}
 
     public static Acquisition failed(ErrorCode error) {
         return new Acquisition(error, Optional.empty(), List.of(), true);

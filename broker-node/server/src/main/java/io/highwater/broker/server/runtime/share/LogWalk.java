@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.share;
 
-import io.highwater.broker.core.share.Demand;
+import io.highwater.broker.core.share.FetchBudget;
 import io.highwater.broker.core.share.SharePartition;
 import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.BatchScanner;
@@ -101,7 +101,7 @@ final class LogWalk {
         }
     }
 
-    private void walk(FileRecords slice, long from, List<AbortedTransaction> aborted, Demand demand) {
+    private void walk(FileRecords slice, long from, List<AbortedTransaction> aborted, FetchBudget demand) {
         long roomEnd = share.endOffset() + room;
         long end = Math.min(
                 Math.min(from + MAX_OFFSETS, roomEnd), partition.reader().end(committedOnly));

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.tier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -27,7 +27,7 @@ final class AbandonedSegments {
     private final String name;
     private final String note;
     private final Alarm alarm;
-    private List<RemoteSegment> watched = List.of();
+    private List<RemoteLogSegmentMetadata> watched = List.of();
 
     AbandonedSegments(Partition partition, RemoteLog remote, Shared shared) {
         this.shard = partition.shard();
@@ -39,8 +39,8 @@ final class AbandonedSegments {
     }
 
     /// Before a manifest is replaced: deletes the segments that have expired, and notes new ones. Blocking.
-    void prepare(List<RemoteSegment> before, List<RemoteSegment> after) {
-        Set<RemoteSegment> kept = Set.copyOf(after);
+    void prepare(List<RemoteLogSegmentMetadata> before, List<RemoteLogSegmentMetadata> after) {
+        Set<RemoteLogSegmentMetadata> kept = Set.copyOf(after);
         before.stream()
                 .filter(segment -> !kept.contains(segment))
                 .map(remote::key)
@@ -57,7 +57,7 @@ final class AbandonedSegments {
     }
 
     /// @param abandoned by the manifest that this leader has published; none when the leadership ends
-    void watch(List<RemoteSegment> abandoned) {
+    void watch(List<RemoteLogSegmentMetadata> abandoned) {
         if (!abandoned.equals(watched)) {
             watched = abandoned;
             look();
@@ -65,7 +65,7 @@ final class AbandonedSegments {
     }
 
     private void look() {
-        List<RemoteSegment> asked = watched;
+        List<RemoteLogSegmentMetadata> asked = watched;
         if (asked.isEmpty()) {
             shared.metadata().stalls().end(name);
             return;

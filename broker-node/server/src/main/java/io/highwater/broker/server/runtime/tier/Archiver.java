@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.tier;
 
 import io.highwater.broker.core.tier.Manifest;
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.core.tier.TierFollower;
 import io.highwater.broker.core.tier.TierLeader;
 import io.highwater.broker.core.tier.TierRole;
@@ -230,7 +230,7 @@ final class Archiver {
                 .reader()
                 .readLocal(step.offset(), 1)
                 .flatMap(records -> BatchHeader.at(step.offset(), records));
-        RemoteSegment segment = step.segment();
+        RemoteLogSegmentMetadata segment = step.segment();
         boolean canReplace = partition.isLeader()
                 && Math.max(segment.baseOffset(), log.startOffset()) >= log.localStartOffset()
                 && segment.endOffset() <= log.nextOffset();
@@ -303,7 +303,7 @@ final class Archiver {
                 });
     }
 
-    private CompletionStage<RemoteSegment> upload(long offset, long revision) {
+    private CompletionStage<RemoteLogSegmentMetadata> upload(long offset, long revision) {
         SegmentRange range = partition.log().tiering().range(offset);
         long nowMs = shard.nowMs();
         return call(shared.uploads(), range.records().sizeInBytes(), () -> remote.upload(range, revision, nowMs))
@@ -327,7 +327,7 @@ final class Archiver {
     }
 
     private CompletionStage<Void> skip(Term now, Manifest manifest) {
-        RemoteSegment last = manifest.segments().getLast();
+        RemoteLogSegmentMetadata last = manifest.segments().getLast();
         long end = log.nextOffset();
         long start = Math.clamp(log.startOffset(), manifest.startOffset(), last.endOffset());
         boolean leads = partition.isLeader();

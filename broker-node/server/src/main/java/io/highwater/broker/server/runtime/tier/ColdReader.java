@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.tier;
 
 import io.highwater.broker.core.tier.Manifest;
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.log.OffsetAndTimestamp;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -113,7 +113,7 @@ final class ColdReader {
         if (awaited.contains(offset)) {
             return;
         }
-        Optional<RemoteSegment> segment = segmentOf(offset);
+        Optional<RemoteLogSegmentMetadata> segment = segmentOf(offset);
         if (segment.isEmpty()) {
             await(offset, loadManifestWith(offset));
         } else if (!cache.contains(place(segment.get(), offset))) {
@@ -121,7 +121,7 @@ final class ColdReader {
         }
     }
 
-    private void download(RemoteSegment segment, long offset, ReadAhead plan, boolean isAhead) {
+    private void download(RemoteLogSegmentMetadata segment, long offset, ReadAhead plan, boolean isAhead) {
         long nowMs = shard.monotonicMs();
         int wanted = plan.equals(ReadAhead.FIRST)
                 ? plan.bytes()
@@ -149,7 +149,7 @@ final class ColdReader {
         }));
     }
 
-    private void keep(RemoteSegment segment, Chunk chunk, ReadAhead next) {
+    private void keep(RemoteLogSegmentMetadata segment, Chunk chunk, ReadAhead next) {
         try (chunk) {
             cache.add(remote.key(segment), chunk, next, shard.monotonicMs());
             shared.metrics().downloadedBytes().add(chunk.blocks().sizeInBytes());
@@ -185,7 +185,7 @@ final class ColdReader {
         long end = log.localStartOffset();
         loadManifestWith(end - 1)
                 .thenCompose(_ -> {
-                    List<RemoteSegment> candidates = manifest.segments().stream()
+                    List<RemoteLogSegmentMetadata> candidates = manifest.segments().stream()
                             .filter(segment -> segment.endOffset() > start
                                     && segment.baseOffset() < end
                                     && segment.maxTimestamp() >= least)
@@ -211,7 +211,7 @@ final class ColdReader {
 
     // --- both
 
-    private Optional<RemoteSegment> segmentOf(long offset) {
+    private Optional<RemoteLogSegmentMetadata> segmentOf(long offset) {
         return manifest.find(offset).filter(segment -> segment.hasColdRecordsOf(log));
     }
 
@@ -219,7 +219,7 @@ final class ColdReader {
         return segmentOf(offset).map(segment -> place(segment, offset));
     }
 
-    private ChunkCache.Place place(RemoteSegment segment, long offset) {
+    private ChunkCache.Place place(RemoteLogSegmentMetadata segment, long offset) {
         return new ChunkCache.Place(remote.key(segment), offset);
     }
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.tier;
 
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ record ReadAhead(int bytes, RemoteIndex index) {
     }
 
     /// Empty unless it has all the blocks that a download from `offset` on may take.
-    Optional<RemoteIndex> indexFrom(long offset, RemoteSegment segment) {
+    Optional<RemoteIndex> indexFrom(long offset, RemoteLogSegmentMetadata segment) {
         return Optional.of(index.slice(offset, INDEXED_BYTES))
                 .filter(rest -> !rest.entries().isEmpty()
                         && (rest.sizeInBytes() >= bytes || rest.endOffset() == segment.endOffset()));

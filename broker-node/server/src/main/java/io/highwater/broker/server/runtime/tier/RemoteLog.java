@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.tier;
 
 import io.highwater.broker.core.tier.Manifest;
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.log.SegmentRange;
 import io.highwater.broker.log.producer.Prehistory;
 import io.highwater.broker.log.segment.FileRecords;
@@ -58,13 +58,13 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                                 + " of their own"));
     }
 
-    RemoteSegment upload(SegmentRange range, long revision, long nowMs) {
+    RemoteLogSegmentMetadata upload(SegmentRange range, long revision, long nowMs) {
         RemoteIndex index = RemoteIndex.of(range);
         long max = index.maxTimestamp();
         // As on the disk: a timestamp in the future would keep the segment for ever.
         long newestMs = max < 0 || max > nowMs ? range.lastAppendMs() : max;
         int size = range.records().sizeInBytes();
-        var segment = new RemoteSegment(
+        var segment = new RemoteLogSegmentMetadata(
                 range.baseOffset(), range.endOffset(), revision, range.lastEpoch(), size, max, newestMs);
         // The small ones first: a store that refuses a large body may close the connection without saying why.
         store.put(key(segment) + INDEX, ObjectStore.Content.of(Envelope.seal(index::write)));
@@ -85,12 +85,12 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     /// Whether the segment has this batch. It costs a few bytes for the last batch, and a block for any other.
     ///
     /// @throws DamagedObjectException when that cannot be told
-    boolean has(RemoteSegment segment, BatchHeader batch) {
+    boolean has(RemoteLogSegmentMetadata segment, BatchHeader batch) {
         return endsWith(segment, batch)
                 || batchAt(segment, batch.nextOffset() - 1).map(batch::equals).orElse(true);
     }
 
-    private boolean endsWith(RemoteSegment segment, BatchHeader batch) {
+    private boolean endsWith(RemoteLogSegmentMetadata segment, BatchHeader batch) {
         int position = segment.sizeInBytes() - batch.sizeInBytes();
         ByteBuf header = Unpooled.wrappedBuffer(new byte[RecordBatch.HEADER_SIZE]);
         return batch.nextOffset() == segment.endOffset()
@@ -104,7 +104,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     }
 
     /// As [BatchHeader#at].
-    Optional<BatchHeader> batchAt(RemoteSegment segment, long offset) {
+    Optional<BatchHeader> batchAt(RemoteLogSegmentMetadata segment, long offset) {
         try (Chunk chunk = download(segment, index(segment).slice(offset, 0))) {
             return chunk.read(offset, 1, Long.MAX_VALUE) instanceof RemoteTier.Read.Found(var records, var _)
                     ? BatchHeader.at(offset, records)
@@ -124,13 +124,13 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
 
     /// As [#prehistory], for a leader. A restored controller gives out the same producer ids again, and the batches of
     /// their new owners would pass for duplicates. So the producers are removed, also for the followers.
-    Prehistory adopt(RemoteSegment segment) {
+    Prehistory adopt(RemoteLogSegmentMetadata segment) {
         Prehistory epochs = prehistory(segment).withoutProducers();
         store.put(key(segment) + Prehistory.SUFFIX, ObjectStore.Content.of(epochs.toBytes()));
         return epochs;
     }
 
-    Prehistory prehistory(RemoteSegment segment) {
+    Prehistory prehistory(RemoteLogSegmentMetadata segment) {
         return store.get(key(segment) + Prehistory.SUFFIX)
                 .flatMap(stored -> Prehistory.of(stored.content()))
                 .filter(prehistory -> prehistory.offset() == segment.endOffset())
@@ -146,14 +146,14 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                 .map(RemoteIndex::read);
     }
 
-    RemoteIndex index(RemoteSegment segment) {
+    RemoteIndex index(RemoteLogSegmentMetadata segment) {
         return index(key(segment))
                 .filter(index -> index.endOffset() == segment.endOffset())
                 .orElseThrow(() -> damaged(key(segment) + INDEX, segment.endOffset()));
     }
 
     /// The caller closes the chunk. It ends early if a later block is damaged.
-    Chunk download(RemoteSegment segment, RemoteIndex blocks) {
+    Chunk download(RemoteLogSegmentMetadata segment, RemoteIndex blocks) {
         String key = key(segment) + SegmentNames.LOG;
         LogFile file = scratch.get();
         FileRecords records = FileRecords.owning(file, blocks.sizeInBytes());
@@ -176,7 +176,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     }
 
     /// How the keys of its objects begin.
-    String key(RemoteSegment segment) {
+    String key(RemoteLogSegmentMetadata segment) {
         return folder + SegmentNames.name(segment.baseOffset(), "-" + segment.revision());
     }
 

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.tier;
 
 import io.highwater.broker.core.tier.Manifest;
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.core.tier.SweepResult;
 import io.highwater.broker.core.tier.TieredLog;
 import io.highwater.broker.protocol.record.RecordBatch;
@@ -33,7 +33,7 @@ final class Sweep {
     private final long deletedBefore;
     private final long logEnd;
     private final long nowMs;
-    private final List<RemoteSegment> strays = new ArrayList<>();
+    private final List<RemoteLogSegmentMetadata> strays = new ArrayList<>();
     private boolean awaitsUpload;
 
     /// What the objects of a segment have in common.
@@ -96,7 +96,7 @@ final class Sweep {
     }
 
     private boolean isGarbage(Name name) {
-        Optional<RemoteSegment> segment = remote.index(name.key).map(index -> segment(name, index));
+        Optional<RemoteLogSegmentMetadata> segment = remote.index(name.key).map(index -> segment(name, index));
         long lastOffset = segment.map(known -> known.endOffset() - 1).orElse(name.baseOffset);
         if (lastOffset < deletedBefore || !remote.exists(name.key)) {
             return true;
@@ -113,9 +113,9 @@ final class Sweep {
         }
     }
 
-    private RemoteSegment segment(Name name, RemoteIndex index) {
+    private RemoteLogSegmentMetadata segment(Name name, RemoteIndex index) {
         RemoteIndex.Entry last = index.entries().getLast();
-        return new RemoteSegment(
+        return new RemoteLogSegmentMetadata(
                 name.baseOffset,
                 last.endOffset(),
                 name.revision,
@@ -125,7 +125,7 @@ final class Sweep {
                 nowMs);
     }
 
-    private boolean isDuplicate(RemoteSegment segment) {
+    private boolean isDuplicate(RemoteLogSegmentMetadata segment) {
         long last = segment.endOffset() - 1;
         if (!canCompare(last)) {
             return false;

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.tier;
 
-import io.highwater.broker.core.tier.RemoteSegment;
+import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.log.OffsetAndTimestamp;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.Optional;
 /// A search by time in remote segments. Manifest and indexes lead it to one block, as a rule. Blocking.
 ///
 /// @param fromOffset the start of the log, which may lie within the first segment
-record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffset) {
+record TimeSearch(RemoteLog remote, List<RemoteLogSegmentMetadata> segments, long fromOffset) {
     /// The first record whose timestamp is `timestamp` or later.
     Optional<OffsetAndTimestamp> first(long timestamp) {
         return segments.stream()
@@ -17,7 +17,7 @@ record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffse
                 .findFirst();
     }
 
-    private Optional<OffsetAndTimestamp> first(RemoteSegment segment, long timestamp) {
+    private Optional<OffsetAndTimestamp> first(RemoteLogSegmentMetadata segment, long timestamp) {
         RemoteIndex index = remote.index(segment);
         return index.from(fromOffset).stream()
                 .filter(entry -> entry.maxTimestamp() >= timestamp)
@@ -38,7 +38,7 @@ record TimeSearch(RemoteLog remote, List<RemoteSegment> segments, long fromOffse
     }
 
     /// Deleted records may have had later timestamps.
-    private long maxTimestamp(RemoteSegment segment) {
+    private long maxTimestamp(RemoteLogSegmentMetadata segment) {
         if (segment.baseOffset() >= fromOffset) {
             return segment.maxTimestamp();
         }

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.transaction;
 
-import io.highwater.broker.core.transaction.Marker;
+import io.highwater.broker.core.transaction.TxnMarker;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -61,14 +61,14 @@ public final class Markers {
 
     /// Appends a marker to partitions of this node; completes on `home` with the result for each, when it is committed.
     public CompletionStage<Map<TopicPartition, ErrorCode>> write(
-            Shard home, Marker marker, int coordinatorEpoch, List<TopicPartition> targets) {
+            Shard home, TxnMarker marker, int coordinatorEpoch, List<TopicPartition> targets) {
         return Gather.gather(home, targets, shards::of, id -> write(id, marker, coordinatorEpoch))
                 .thenApply(errors -> IntStream.range(0, targets.size())
                         .boxed()
                         .collect(Collectors.toMap(targets::get, errors::get)));
     }
 
-    private CompletionStage<ErrorCode> write(TopicPartition id, Marker marker, int coordinatorEpoch) {
+    private CompletionStage<ErrorCode> write(TopicPartition id, TxnMarker marker, int coordinatorEpoch) {
         Partition partition = partitions.find(id);
         if (partition == null) {
             return CompletableFuture.completedFuture(metadata.missing(id));
@@ -84,18 +84,18 @@ public final class Markers {
 
     /// Tries until every partition has the marker, then calls `onWritten` on the sender's shard. Gives up only when the
     /// sender is not active any more: its successor sends the marker again.
-    void send(Sender sender, Marker marker, List<TopicPartition> targets, Runnable onWritten) {
+    void send(Sender sender, TxnMarker marker, List<TopicPartition> targets, Runnable onWritten) {
         new Delivery(sender, marker, new HashSet<>(targets), onWritten).attempt(targets, FIRST_BACKOFF_MS);
     }
 
     /// One marker on its way. Each leader is tried by itself, so a partition without one delays no other.
     private final class Delivery {
         private final Sender sender;
-        private final Marker marker;
+        private final TxnMarker marker;
         private final Set<TopicPartition> missing;
         private final Runnable onWritten;
 
-        Delivery(Sender sender, Marker marker, Set<TopicPartition> missing, Runnable onWritten) {
+        Delivery(Sender sender, TxnMarker marker, Set<TopicPartition> missing, Runnable onWritten) {
             this.sender = sender;
             this.marker = marker;
             this.missing = missing;

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.transaction;
 
 import io.highwater.broker.core.controller.image.Features;
 import io.highwater.broker.core.controller.image.InternalTopics;
-import io.highwater.broker.core.transaction.Grant;
+import io.highwater.broker.core.transaction.ProducerIdResult;
 import io.highwater.broker.core.transaction.TransactionCoordinator;
 import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ErrorCode;
@@ -69,23 +69,24 @@ public final class Transactions {
         return setup;
     }
 
-    public CompletionStage<Grant> initProducerId(String id, String user, ProducerIdAndEpoch current, int timeoutMs) {
+    public CompletionStage<ProducerIdResult> initProducerId(
+            String id, String user, ProducerIdAndEpoch current, int timeoutMs) {
         if (!id.isEmpty() && (timeoutMs <= 0 || timeoutMs > setup.maxTimeoutMs())) {
-            return CompletableFuture.completedFuture(Grant.refused(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
+            return CompletableFuture.completedFuture(ProducerIdResult.refused(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
         }
         return grant(id, (coordinator, context) -> coordinator.initProducerId(id, user, current, timeoutMs, context));
     }
 
-    public CompletionStage<Grant> end(
+    public CompletionStage<ProducerIdResult> end(
             String id, ProducerIdAndEpoch producer, boolean commits, TransactionVersion version) {
         return grant(id, (coordinator, context) -> coordinator.end(id, producer, commits, version, context));
     }
 
-    private CompletionStage<Grant> grant(String id, RunningCoordinator.Decision<Grant> decision) {
+    private CompletionStage<ProducerIdResult> grant(String id, RunningCoordinator.Decision<ProducerIdResult> decision) {
         return ask(
                 id,
-                running -> running.afterEnding(id, () -> running.decideEpoch(id, decision, Grant::refused)),
-                Grant::refused);
+                running -> running.afterEnding(id, () -> running.decideEpoch(id, decision, ProducerIdResult::refused)),
+                ProducerIdResult::refused);
     }
 
     public CompletionStage<Map<TopicPartition, ErrorCode>> addPartitions(

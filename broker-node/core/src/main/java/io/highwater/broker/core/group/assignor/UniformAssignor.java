@@ -1,0 +1,138 @@
+package io.highwater.broker.core.group.assignor;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/// One run of [Assignor#UNIFORM]:
+///
+/// 1. Members keep what they had and still subscribe to.
+/// 2. Each free partition goes to the subscriber that has the fewest.
+/// 3. Partitions move to a subscriber that has at least two fewer than their owner, until there is none.
+///
+/// If all members have the same subscription, no balanced assignment needs fewer moves.
+final class UniformAssignor {
+    /// A move in one pool can call for one in another. The rounds end by themselves; this bounds their time.
+    private static final int MAX_ROUNDS = 20;
+
+    private static final Comparator<MemberAssignment> BY_LOAD =
+            Comparator.comparingInt((MemberAssignment seat) -> seat.load).thenComparing(seat -> seat.memberId);
+
+    /// A member gives up partitions of each of its topics, not all of one topic.
+    private static final Comparator<Partition> HIGHEST_FIRST = Comparator.comparingInt(Partition::index)
+            .thenComparing(Partition::topicId)
+            .reversed();
+
+    private final List<SubscriptionGroup> subscriptionGroups;
+    private final List<List<MemberAssignment>> seats = new ArrayList<>();
+    private final Map<Partition, MemberAssignment> previous = new HashMap<>();
+    private final Map<Partition, MemberAssignment> owners = new HashMap<>();
+
+    private static final class MemberAssignment {
+        final String memberId;
+        final int subscriptionGroup;
+        int load;
+
+        MemberAssignment(String memberId, int subscriptionGroup) {
+            this.memberId = memberId;
+            this.subscriptionGroup = subscriptionGroup;
+        }
+    }
+
+    UniformAssignor(List<SubscriptionGroup> subscriptionGroups) {
+        this.subscriptionGroups = subscriptionGroups;
+        for (var subscriptionGroup : subscriptionGroups) {
+            var ofGroup = new ArrayList<MemberAssignment>();
+            for (var member : subscriptionGroup.members()) {
+                var seat = new MemberAssignment(member.id(), seats.size());
+                member.previous().forEach(partition -> previous.put(partition, seat));
+                ofGroup.add(seat);
+            }
+            seats.add(ofGroup);
+        }
+    }
+
+    void assign(BiConsumer<Partition, String> give) {
+        // Pools with little choice come first, so that the others can make up for them.
+        var pools = TopicPool.of(subscriptionGroups).stream()
+                .sorted(Comparator.comparingInt(
+                        pool -> pool.subscriptionGroups().cardinality()))
+                .toList();
+        pools.forEach(this::keep);
+        pools.forEach(this::fill);
+        var hasMoved = true;
+        for (var round = 0; hasMoved && round < MAX_ROUNDS; round++) {
+            hasMoved = false;
+            for (var pool : pools) {
+                hasMoved |= balance(pool);
+            }
+        }
+        owners.forEach((partition, seat) -> give.accept(partition, seat.memberId));
+    }
+
+    private void keep(TopicPool pool) {
+        pool.partitions().forEach(partition -> {
+            var seat = previous.get(partition);
+            if (seat != null && pool.subscriptionGroups().get(seat.subscriptionGroup)) {
+                owners.put(partition, seat);
+                seat.load++;
+            }
+        });
+    }
+
+    private void fill(TopicPool pool) {
+        var subscribers = subscribers(pool);
+        pool.partitions()
+                .filter(partition -> !owners.containsKey(partition))
+                .forEach(partition -> giveToFirst(subscribers, partition));
+    }
+
+    /// Returns whether anything has moved.
+    private boolean balance(TopicPool pool) {
+        var held = new HashMap<MemberAssignment, PriorityQueue<Partition>>();
+        pool.partitions()
+                .forEach(partition -> held.computeIfAbsent(
+                                Objects.requireNonNull(owners.get(partition)), _ -> new PriorityQueue<>(HIGHEST_FIRST))
+                        .add(partition));
+        var subscribers = subscribers(pool);
+        var donors = new TreeSet<>(BY_LOAD);
+        donors.addAll(held.keySet());
+        var hasMoved = false;
+        while (!donors.isEmpty() && donors.last().load - subscribers.first().load > 1) {
+            var donor = donors.removeLast();
+            var partitions = Objects.requireNonNull(held.get(donor));
+            // A member that takes one has the fewest, and gives nothing in this round.
+            donors.remove(subscribers.first());
+            subscribers.remove(donor);
+            giveToFirst(subscribers, partitions.remove());
+            donor.load--;
+            subscribers.add(donor);
+            if (!partitions.isEmpty()) {
+                donors.add(donor);
+            }
+            hasMoved = true;
+        }
+        return hasMoved;
+    }
+
+    private void giveToFirst(SortedSet<MemberAssignment> subscribers, Partition partition) {
+        var seat = subscribers.removeFirst();
+        owners.put(partition, seat);
+        seat.load++;
+        subscribers.add(seat);
+    }
+
+    private SortedSet<MemberAssignment> subscribers(TopicPool pool) {
+        var subscribers = new TreeSet<>(BY_LOAD);
+        pool.subscriptionGroups().stream()
+                .forEach(subscriptionGroup -> subscribers.addAll(seats.get(subscriptionGroup)));
+        return subscribers;
+    }
+}

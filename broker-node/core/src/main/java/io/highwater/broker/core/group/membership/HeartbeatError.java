@@ -1,0 +1,16 @@
+package io.highwater.broker.core.group.membership;
+
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.Optional;
+
+/// Why a heartbeat is not taken.
+public record HeartbeatError(ErrorCode error, String message) {
+    /// Clients hand this error to the application. With one that may be retried, they would wait in silence.
+    public static final HeartbeatError NO_MEMORY = new HeartbeatError(
+            ErrorCode.GROUP_MAX_SIZE_REACHED,
+            "The user's share of the memory for groups is full; see highwater.group.state.max.bytes.");
+
+    public static Optional<HeartbeatError> of(ErrorCode error, String message) {
+        return Optional.of(new HeartbeatError(error, message));
+    }
+}

@@ -1,0 +1,181 @@
+package io.highwater.broker.core.group.membership;
+
+import io.highwater.broker.core.group.state.Group;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/// The facts of a membership: what its records say. Changes here write nothing and check nothing, so records can be
+/// replayed in any order. Compaction can make a partition seem to have two holders for a while, for example.
+public final class MembershipState<D extends MemberMetadata, U extends Comparable<U>> {
+    /// What a member takes on the heap with its timer, without its details and texts.
+    private static final int MEMBER_BYTES = 700;
+
+    /// A new group has this epoch, so that no member gets the epoch of a join.
+    private static final int FIRST_EPOCH = 1;
+
+    private final Group group;
+    private final MemberAggregator<D> aggregator;
+    private final Map<String, Member<D, U>> members = new LinkedHashMap<>();
+    private final Map<String, Member<D, U>> staticMembers = new HashMap<>();
+    private final Map<String, SortedSet<U>> targets = new LinkedHashMap<>();
+    private final Map<U, Integer> holders = new HashMap<>();
+    private int epoch = FIRST_EPOCH;
+    private long metadataHash;
+    private int targetEpoch = FIRST_EPOCH;
+    private long assignedAtMs;
+    private long bytes;
+    private long targetSize;
+
+    public MembershipState(Group group, MemberAggregator<D> aggregator) {
+        this.group = group;
+        this.aggregator = aggregator;
+    }
+
+    // ---- epochs
+
+    /// Rises with every change that calls for a new target.
+    public int epoch() {
+        return epoch;
+    }
+
+    /// Stands for the topics that the group's epoch was made for.
+    public long metadataHash() {
+        return metadataHash;
+    }
+
+    public void setEpoch(int newEpoch, long newMetadataHash) {
+        epoch = newEpoch;
+        metadataHash = newMetadataHash;
+    }
+
+    /// The epoch of the group for which the target was computed.
+    public int targetEpoch() {
+        return targetEpoch;
+    }
+
+    /// When the target was computed, or the last member left, by the wall clock; 0 when that is not known.
+    public long assignedAtMs() {
+        return assignedAtMs;
+    }
+
+    public void setTargetEpoch(int newEpoch, long atMs) {
+        targetEpoch = newEpoch;
+        assignedAtMs = atMs;
+    }
+
+    /// Whether the target is older than the group's last change.
+    public boolean needsTarget() {
+        return epoch > targetEpoch;
+    }
+
+    // ---- members
+
+    /// In the order in which they came.
+    public Collection<Member<D, U>> members() {
+        return Collections.unmodifiableCollection(members.values());
+    }
+
+    public int size() {
+        return members.size();
+    }
+
+    public Optional<Member<D, U>> member(String memberId) {
+        return Optional.ofNullable(members.get(memberId));
+    }
+
+    public Optional<Member<D, U>> staticMember(@Nullable String instanceId) {
+        return instanceId == null ? Optional.empty() : Optional.ofNullable(staticMembers.get(instanceId));
+    }
+
+    /// Adds a member, or replaces its details.
+    public Member<D, U> put(String memberId, D details) {
+        var member = members.get(memberId);
+        if (member == null) {
+            member = new Member<>(memberId, details);
+            members.put(memberId, member);
+        } else {
+            count(member, -1);
+            member.details = details;
+        }
+        count(member, 1);
+        return member;
+    }
+
+    /// Forgets a member and what it holds, but not its target.
+    public void remove(Member<D, U> member) {
+        setProgress(member, CurrentAssignment.none());
+        members.remove(member.id());
+        count(member, -1);
+    }
+
+    private void count(Member<D, U> member, int count) {
+        var instanceId = member.details.instanceId();
+        if (instanceId != null && count > 0) {
+            staticMembers.put(instanceId, member);
+        } else if (instanceId != null) {
+            staticMembers.remove(instanceId, member);
+        }
+        aggregator.count(member.details, count);
+        bytes += count * bytes(member.id(), member.details);
+        group.changed();
+    }
+
+    // ---- assignments
+
+    public void setProgress(Member<D, U> member, CurrentAssignment<U> progress) {
+        member.progress
+                .held()
+                .forEach(unit -> holders.computeIfPresent(unit, (_, count) -> count == 1 ? null : count - 1));
+        member.progress = progress;
+        progress.held().forEach(unit -> holders.merge(unit, 1, Integer::sum));
+        group.changed();
+    }
+
+    public boolean isFree(U unit) {
+        return !holders.containsKey(unit);
+    }
+
+    /// What a member is to have at the target's epoch.
+    public SortedSet<U> target(String memberId) {
+        return targets.getOrDefault(memberId, Collections.emptySortedSet());
+    }
+
+    /// By member id. A member that came after the target was computed has none.
+    public Map<String, SortedSet<U>> targets() {
+        return Collections.unmodifiableMap(targets);
+    }
+
+    /// @param target null for none
+    public void setTarget(String memberId, @Nullable SortedSet<U> target) {
+        targetSize += (target == null ? 0 : target.size()) - target(memberId).size();
+        if (target == null) {
+            targets.remove(memberId);
+        } else {
+            targets.put(memberId, new FrozenSet<>(target));
+        }
+        group.changed();
+    }
+
+    // ---- memory
+
+    /// How many units are held or in the target, whichever is more.
+    public long unitCount() {
+        return Math.max(targetSize, holders.size());
+    }
+
+    /// About what the members take on the heap, without their units.
+    public long bytes() {
+        return bytes;
+    }
+
+    /// As [#bytes], for one member. Each of its three records repeats both ids, and all may be in one batch.
+    public long bytes(String memberId, D details) {
+        return MEMBER_BYTES + 8L * memberId.length() + 6L * group.id().length() + details.bytes();
+    }
+}

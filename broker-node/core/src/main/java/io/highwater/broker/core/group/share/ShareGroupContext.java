@@ -1,0 +1,57 @@
+package io.highwater.broker.core.group.share;
+
+import io.highwater.broker.core.group.membership.HeartbeatError;
+import io.highwater.broker.core.group.state.Caller;
+import io.highwater.broker.core.group.state.Effects;
+import io.highwater.broker.core.group.state.Groups;
+import io.highwater.broker.core.group.state.Topics;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// What all share groups of a coordinator have in common.
+///
+/// @param settings by group id; they can change at any time
+/// @param changes  brings a change to the share coordinators
+record ShareGroupContext(
+        Groups groups,
+        Effects effects,
+        Topics topics,
+        Function<String, ShareSettings> settings,
+        Consumer<StateChange> changes) {
+    /// Hands a request to its group.
+    Optional<HeartbeatError> withGroup(String groupId, Function<ShareGroup, Optional<HeartbeatError>> request) {
+        return groups.find(groupId, ShareGroup.class)
+                .map(group -> group.isDead()
+                        ? HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, "The group is being deleted.")
+                        : request.apply(group))
+                .orElseGet(() -> Optional.of(notFound(groupId)));
+    }
+
+    /// As [#withGroup], but a new id gets a group unless the request is refused.
+    Optional<HeartbeatError> withGroupOrNew(
+            String groupId, Caller caller, long nowMs, Function<ShareGroup, Optional<HeartbeatError>> request) {
+        if (groups.find(groupId).isPresent()) {
+            return withGroup(groupId, request);
+        }
+        var refusal = request.apply(findOrCreate(groupId, caller.user(), nowMs));
+        refusal.ifPresent(_ -> groups.remove(groupId));
+        return refusal;
+    }
+
+    ShareGroup findOrCreate(String groupId, String owner, long nowMs) {
+        var group = groups.findOrCreate(groupId, nowMs);
+        group.adopt(owner);
+        return group.as(ShareGroup.class).orElseGet(() -> {
+            var members = new ShareGroup(group, this);
+            group.restore(members);
+            return members;
+        });
+    }
+
+    HeartbeatError notFound(String groupId) {
+        var reason = groups.find(groupId).isPresent() ? "is not a share group" : "not found";
+        return new HeartbeatError(ErrorCode.GROUP_ID_NOT_FOUND, "Group %s %s.".formatted(groupId, reason));
+    }
+}

@@ -1,0 +1,153 @@
+package io.highwater.broker.core.group.share;
+
+import io.highwater.broker.core.group.assignor.Partition;
+import io.highwater.broker.core.group.membership.Member;
+import io.highwater.broker.core.group.membership.Membership;
+import io.highwater.broker.core.group.membership.MembershipState;
+import io.highwater.broker.core.group.state.Group;
+import io.highwater.broker.core.group.state.Topic;
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Has the partitions of a share group initialized, and computes its target. All of it happens during heartbeats.
+final class TargetAssignmentBuilder {
+    /// What a partition takes on the heap in the register, and again for each member that has it.
+    static final int PARTITION_BYTES = 100;
+
+    private static final long OUTDATED = -1;
+
+    private final Group group;
+    private final MembershipState<Subscription, Partition> membershipState;
+    private final Membership<Subscription, Partition> membership;
+    private final StatePartitionMetadata register;
+    private final ShareGroupContext around;
+    private long topicsVersion = OUTDATED;
+
+    TargetAssignmentBuilder(
+            Group group,
+            MembershipState<Subscription, Partition> membershipState,
+            Membership<Subscription, Partition> membership,
+            StatePartitionMetadata register,
+            ShareGroupContext around) {
+        this.group = group;
+        this.membershipState = membershipState;
+        this.membership = membership;
+        this.register = register;
+        this.around = around;
+    }
+
+    /// Members, their topics or the group's offsets have changed.
+    void raiseEpoch() {
+        topicsVersion = OUTDATED;
+        membership.raiseEpoch(hash());
+    }
+
+    void plan(int intervalMs, long nowMs) {
+        if (topicsVersion != around.topics().version() && !register.isBusy()) {
+            if (hash() != membershipState.metadataHash()) {
+                raiseEpoch();
+            }
+            topicsVersion = around.topics().version();
+            dropObsolete();
+            initializeMissing();
+        }
+        if (membershipState.needsTarget()
+                && (membershipState.unitCount() == 0 || membership.isTargetDue(intervalMs, nowMs))) {
+            var targets = new LinkedHashMap<String, SortedSet<Partition>>();
+            subscriptionGroups()
+                    .forEach((topics, members) ->
+                            targets.putAll(SimpleAssignor.assign(assignable(named(topics)), members)));
+            membership.setTargets(targets, nowMs);
+        }
+    }
+
+    void dropObsolete() {
+        var obsolete = register.obsolete();
+        if (!obsolete.isEmpty() && !register.isBusy()) {
+            change(Map.of(), obsolete);
+        }
+    }
+
+    private void initializeMissing() {
+        var missing = register.missing(subscribed());
+        if (missing.isEmpty() || register.isBusy()) {
+            return;
+        }
+        if (around.groups().mayGrow(group, (1L + subscriptionGroups().size()) * PARTITION_BYTES * missing.size())) {
+            change(missing, List.of());
+        } else {
+            topicsVersion = OUTDATED;
+        }
+    }
+
+    /// The next heartbeat looks again, and so repeats what has failed.
+    private void change(Map<Partition, Long> startOffsets, List<Partition> deletions) {
+        register.change(new StateChange(group.id(), membershipState.epoch(), startOffsets, deletions), error -> {
+            topicsVersion = OUTDATED;
+            // An earlier group of this name has left a state behind.
+            if (error == ErrorCode.FENCED_STATE_EPOCH) {
+                raiseEpoch();
+            }
+        });
+    }
+
+    /// A member's part of the target. While the next target is not due, it already loses topics that it has left.
+    Set<Partition> targetOf(Member<Subscription, Partition> member) {
+        var wanted = named(member.details().topics()).map(Topic::id).collect(Collectors.toSet());
+        return membershipState.target(member.id()).stream()
+                .filter(partition -> wanted.contains(partition.topicId()))
+                .collect(Collectors.toSet());
+    }
+
+    /// By how many bytes the group grows at most with a subscription to these topics.
+    long growth(List<String> topics) {
+        return subscriptionGroups().containsKey(topics)
+                ? 0
+                : 2L
+                        * PARTITION_BYTES
+                        * named(topics).mapToLong(Topic::partitionCount).sum();
+    }
+
+    /// By subscription, the members with their last targets.
+    private Map<List<String>, Map<String, Set<Partition>>> subscriptionGroups() {
+        var subscriptionGroups = new LinkedHashMap<List<String>, Map<String, Set<Partition>>>();
+        for (var member : membershipState.members()) {
+            subscriptionGroups
+                    .computeIfAbsent(member.details().topics(), _ -> new LinkedHashMap<>())
+                    .put(member.id(), membershipState.target(member.id()));
+        }
+        return subscriptionGroups;
+    }
+
+    /// Stands for the partitions that can be assigned.
+    private long hash() {
+        return assignable(subscribed()).stream()
+                .mapToLong(partition ->
+                        partition.topicId().msb() + partition.topicId().lsb() + partition.index())
+                .reduce(0, (hash, next) -> 31 * hash + next);
+    }
+
+    private List<Partition> assignable(Stream<Topic> topics) {
+        return topics.flatMap(StatePartitionMetadata::partitionsOf)
+                .filter(register::isInitialized)
+                .toList();
+    }
+
+    private Stream<Topic> subscribed() {
+        return named(subscriptionGroups().keySet().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList());
+    }
+
+    private Stream<Topic> named(List<String> names) {
+        return names.stream().flatMap(name -> around.topics().named(name).stream());
+    }
+}

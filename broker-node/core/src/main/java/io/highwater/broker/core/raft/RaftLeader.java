@@ -1,0 +1,290 @@
+package io.highwater.broker.core.raft;
+
+import io.highwater.broker.protocol.ErrorCode;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The leader's side of one epoch: serves fetches, moves the high watermark, and takes voters in and out.
+final class RaftLeader {
+    /// Instead of a token: no client has asked for the change.
+    private static final long NO_CLIENT = -1;
+
+    private static final int MAX_ENDPOINTS = 16;
+    private static final int MAX_ENDPOINT_LENGTH = 512;
+
+    private final LocalReplica replica;
+    private final LeaderState leadership;
+    private final RaftSettings settings;
+    private final Consumer<RaftEffect> effects;
+    private final FetchPurgatory parked = new FetchPurgatory();
+    private @Nullable PendingChange pending;
+
+    /// A change of voters that is in the log and not yet committed.
+    ///
+    /// @param nextOffset one past its record
+    private record PendingChange(long token, long nextOffset) {}
+
+    RaftLeader(LocalReplica replica, LeaderState leadership, RaftSettings settings, Consumer<RaftEffect> effects) {
+        this.replica = replica;
+        this.leadership = leadership;
+        this.settings = settings;
+        this.effects = effects;
+    }
+
+    LeaderState leadership() {
+        return leadership;
+    }
+
+    int epoch() {
+        return leadership.epoch();
+    }
+
+    long deadlineMs() {
+        return Math.min(leadership.deadlineMs(), parked.deadlineMs());
+    }
+
+    /// Once the leader itself was voted out, and that is settled, another node has to lead.
+    boolean isDone() {
+        return !replica.isVoter() && pending == null && replica.areVotersSettled();
+    }
+
+    boolean hasLostItsMajority(long nowMs) {
+        return leadership.hasLostItsMajority(nowMs);
+    }
+
+    void onTick(long nowMs) {
+        parked.takeExpired(nowMs).forEach(this::answer);
+        announce(nowMs);
+    }
+
+    void announce(long nowMs) {
+        leadership
+                .toAnnounce(nowMs)
+                .forEach(voter -> effects.accept(new RaftEffect.Send(
+                        voter, new RaftRequest.BeginEpoch(epoch(), replica.key().id()))));
+    }
+
+    /// The leader's log has grown. Followers may store the new records before they are on the leader's own disk.
+    void onAppended() {
+        effects.accept(new RaftEffect.Flush());
+        parked.takeAll().forEach(this::answer);
+    }
+
+    void onFlushed() {
+        advance();
+    }
+
+    void onFetch(long token, RaftRequest.Fetch fetch, long nowMs) {
+        LogPosition end = replica.end();
+        if (isBehindTheStart(fetch)) {
+            // Its log may have another history, so it counts only after it has the snapshot.
+            hear(fetch.replica(), 0, nowMs);
+            effects.accept(new RaftEffect.Reply(
+                    token,
+                    new RaftResponse.SnapshotFirst(
+                            epoch(), self(), replica.log().snapshot())));
+            return;
+        }
+        LogPosition common = replica.log().endOf(fetch.lastEpoch());
+        if (!isSameHistory(fetch, common)) {
+            effects.accept(new RaftEffect.Reply(token, new RaftResponse.Diverged(epoch(), self(), common)));
+            return;
+        }
+        hear(fetch.replica(), fetch.offset(), nowMs);
+        advance();
+        nameDirectories();
+        restoreVote(fetch.replica(), nowMs);
+        var question = new FetchPurgatory.Parked(token, fetch, nowMs + settings.fetchMaxWaitMs());
+        if (fetch.offset() < end.offset() || fetch.highWatermark() < replica.highWatermark()) {
+            answer(question);
+        } else {
+            parked.park(question).forEach(this::answer);
+        }
+    }
+
+    void onFetchSnapshot(long token, RaftRequest.FetchSnapshot fetch, long nowMs) {
+        if (!fetch.snapshot().equals(replica.log().snapshot())) {
+            effects.accept(new RaftEffect.Reply(
+                    token, new RaftResponse.Failed(ErrorCode.SNAPSHOT_NOT_FOUND, epoch(), self())));
+            return;
+        }
+        hear(fetch.replica(), 0, nowMs);
+        effects.accept(new RaftEffect.ReplySnapshot(token, epoch(), fetch.snapshot(), fetch.position()));
+    }
+
+    private void hear(ReplicaKey from, long offset, long nowMs) {
+        leadership.fetched(from, offset, replica.end().offset(), nowMs);
+    }
+
+    private boolean isBehindTheStart(RaftRequest.Fetch fetch) {
+        long start = replica.log().startOffset();
+        return fetch.offset() < start
+                || (start > 0 && replica.log().endOf(fetch.lastEpoch()).offset() < start);
+    }
+
+    private static boolean isSameHistory(RaftRequest.Fetch fetch, LogPosition common) {
+        return common.epoch() == fetch.lastEpoch() && fetch.offset() <= common.offset();
+    }
+
+    private void answer(FetchPurgatory.Parked question) {
+        effects.accept(new RaftEffect.ReplyRecords(
+                question.token(), epoch(), question.fetch().offset(), replica.highWatermark()));
+    }
+
+    /// Records that a majority has on stable storage are committed, if one of them is of the leader's own epoch.
+    /// Older records alone could still be overwritten (Raft §5.4.2).
+    private void advance() {
+        long offset = leadership.majorityOffset(replica.flushed());
+        if (offset <= leadership.startOffset() || !replica.commit(offset)) {
+            return;
+        }
+        effects.accept(new RaftEffect.Committed(replica.highWatermark()));
+        parked.takeAll().forEach(this::answer);
+        if (pending != null && pending.nextOffset() <= replica.highWatermark()) {
+            effects.accept(new RaftEffect.VotersChanged(pending.token(), ErrorCode.NONE, ""));
+            pending = null;
+        }
+    }
+
+    /// Adds or removes one voter, if no other change of the voters is in progress.
+    void onChangeVoters(long token, VoterChange change, long nowMs) {
+        if (!maySettle()) {
+            refuse(token, ErrorCode.REQUEST_TIMED_OUT, "another change of voters is under way; try again");
+            return;
+        }
+        switch (change) {
+            case VoterChange.Add(Voter voter) when !isReachable(voter) -> refuseAddresses(token);
+            case VoterChange.Update(Voter voter) when !isReachable(voter) -> refuseAddresses(token);
+            case VoterChange.Add(Voter voter) -> add(token, voter, nowMs);
+            case VoterChange.Remove(ReplicaKey voter) -> remove(token, voter);
+            case VoterChange.Update(Voter voter) -> update(token, voter);
+        }
+    }
+
+    /// The configurations name the nodes that vote, not their disks. When all voters have shown their directory
+    /// ids, the log records them. From then on, a node that comes back with an empty disk is not taken for the one
+    /// that voted.
+    private void nameDirectories() {
+        if (replica.voters().namesDirectories() || !maySettle()) {
+            return;
+        }
+        VoterSet named = replica.voters();
+        for (Voter voter : replica.voters().voters()) {
+            ReplicaKey key = voter.key().id() == replica.key().id() ? replica.key() : leadership.keyOf(voter.key());
+            named = named.with(new Voter(key, voter.endpoints()));
+        }
+        if (named.namesDirectories()) {
+            change(NO_CLIENT, named);
+        }
+    }
+
+    /// A voter that has come back with another disk gets its vote in two changes: the old disk goes, then the new
+    /// one comes. With one change, a majority with the old disk and one with the new need not overlap. The node
+    /// stays among the voters in between, so that the next leader finishes the work.
+    ///
+    /// While the old disk still fetches, the newcomer is a second process with its id, and gets nothing.
+    private void restoreVote(ReplicaKey returned, long nowMs) {
+        Voter voter = replica.voters().voter(returned.id()).orElse(null);
+        if (voter == null || voter.key().matches(returned) || !maySettle() || !leadership.isCaughtUp(returned, nowMs)) {
+            return;
+        }
+        if (voter.key().isVacant()) {
+            change(NO_CLIENT, replica.voters().with(new Voter(returned, voter.endpoints())));
+        } else if (leadership.doesWithout(returned.id())) {
+            change(NO_CLIENT, replica.voters().with(new Voter(returned.vacated(), voter.endpoints())));
+        }
+    }
+
+    /// One change after the other, and none before the epoch has committed something: an older change could still come
+    /// back (Ongaro 2015).
+    private boolean maySettle() {
+        return replica.highWatermark() > leadership.startOffset() && replica.areVotersSettled();
+    }
+
+    private void add(long token, Voter voter, long nowMs) {
+        int id = voter.key().id();
+        if (replica.voters().voter(id).isPresent()) {
+            refuse(token, ErrorCode.DUPLICATE_VOTER, "node %s votes already; remove that voter first".formatted(id));
+            return;
+        }
+
+        if (!leadership.isCaughtUp(voter.key(), nowMs)) {
+            refuse(
+                    token,
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "node %s has not caught up with the metadata log; start it, then try again".formatted(voter.key()));
+            return;
+        }
+        change(token, replica.voters().with(voter));
+    }
+
+    private void remove(long token, ReplicaKey voter) {
+        if (!replica.voters().contains(voter)) {
+            refuse(
+                    token,
+                    ErrorCode.VOTER_NOT_FOUND,
+                    "%s is not among the voters %s".formatted(voter, replica.voters()));
+        } else if (replica.voters().size() == 1) {
+            refuse(token, ErrorCode.INVALID_REQUEST, "%s is the last voter; add another one first".formatted(voter));
+        } else {
+            change(token, replica.voters().without(voter.id()));
+        }
+    }
+
+    private void update(long token, Voter voter) {
+        if (!replica.voters().contains(voter.key())) {
+            refuse(
+                    token,
+                    ErrorCode.VOTER_NOT_FOUND,
+                    "%s is not among the voters %s".formatted(voter.key(), replica.voters()));
+            return;
+        }
+        change(token, replica.voters().with(voter));
+    }
+
+    private static boolean isReachable(Voter voter) {
+        return !voter.endpoints().isEmpty()
+                && voter.endpoints().size() <= MAX_ENDPOINTS
+                && voter.endpoints().stream()
+                        .allMatch(place ->
+                                place.listener().length() + place.host().length() <= MAX_ENDPOINT_LENGTH);
+    }
+
+    private void refuseAddresses(long token) {
+        refuse(
+                token,
+                ErrorCode.INVALID_REQUEST,
+                "a voter needs 1 to %s listeners with ordinary names".formatted(MAX_ENDPOINTS));
+    }
+
+    private void refuse(long token, ErrorCode error, String message) {
+        effects.accept(new RaftEffect.VotersChanged(token, error, message));
+    }
+
+    private void change(long token, VoterSet changed) {
+        replica.appendVoters(epoch(), changed);
+        leadership.voters(changed);
+        pending = new PendingChange(token, replica.end().offset());
+        onAppended();
+    }
+
+    /// Is not the leader any more: waiting requests are redirected.
+    void end(int newestEpoch, OptionalInt newLeader) {
+        parked.takeAll()
+                .forEach(question -> effects.accept(new RaftEffect.Reply(
+                        question.token(),
+                        new RaftResponse.Failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, newestEpoch, newLeader))));
+        if (pending != null) {
+            refuse(
+                    pending.token(),
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                    "another node leads now; ask there whether the change took place");
+            pending = null;
+        }
+    }
+
+    private OptionalInt self() {
+        return OptionalInt.of(replica.key().id());
+    }
+}

@@ -1,0 +1,36 @@
+package io.highwater.broker.core.share;
+
+/// How many records one fetch still takes, from all its partitions together.
+///
+/// Thread-safety: none; it travels from one partition's shard to the next.
+public final class FetchBudget {
+    private final long session;
+    private final int maxRecords;
+    private int ceiling;
+    private int taken;
+
+    /// @param session  holds the records afterwards
+    /// @param isStrict whether `maxRecords` holds even in the middle of a batch (KIP-1206)
+    public FetchBudget(long session, int maxRecords, boolean isStrict) {
+        this.session = session;
+        this.maxRecords = maxRecords;
+        this.ceiling = isStrict ? maxRecords : Integer.MAX_VALUE;
+    }
+
+    /// Whether no further batch is begun.
+    public boolean isMet() {
+        return taken >= Math.min(maxRecords, ceiling);
+    }
+
+    long session() {
+        return session;
+    }
+
+    /// Takes as many as it can of some records that have been delivered equally often, and returns that number.
+    int take(int offered, int deliveries, DeliverySettings settings) {
+        ceiling = Math.min(ceiling, settings.company(deliveries, maxRecords));
+        var count = Math.clamp((long) ceiling - taken, 0, offered);
+        taken += count;
+        return count;
+    }
+}

@@ -1,0 +1,47 @@
+package io.highwater.broker.core.tier;
+
+import io.netty.buffer.ByteBuf;
+
+/// A range of a log in the object store.
+///
+/// @param endOffset    where the next one begins
+/// @param revision     of the manifest when it was uploaded. Only the next revision can publish it.
+/// @param lastEpoch    the leader epoch of its last record
+/// @param maxTimestamp -1 when no record has one
+/// @param newestMs     from when retention counts its age
+public record RemoteLogSegmentMetadata(
+        long baseOffset,
+        long endOffset,
+        long revision,
+        int lastEpoch,
+        int sizeInBytes,
+        long maxTimestamp,
+        long newestMs) {
+    static RemoteLogSegmentMetadata read(ByteBuf in) {
+        return new RemoteLogSegmentMetadata(
+                in.readLong(), in.readLong(), in.readLong(), in.readInt(), in.readInt(), in.readLong(), in.readLong());
+    }
+
+    void write(ByteBuf out) {
+        out.writeLong(baseOffset)
+                .writeLong(endOffset)
+                .writeLong(revision)
+                .writeInt(lastEpoch)
+                .writeInt(sizeInBytes)
+                .writeLong(maxTimestamp)
+                .writeLong(newestMs);
+    }
+
+    /// Whether it has the log's records before the local start. Leader epochs alone cannot tell, because they repeat
+    /// after a restore. But a segment that was uploaded after those records had left the disk comes from
+    /// another log.
+    public boolean hasColdRecordsOf(TieredLog log) {
+        return revision < log.coldRevision() && fitsEpochsOf(log);
+    }
+
+    /// False when the log has another leader epoch at the segment's end.
+    boolean fitsEpochsOf(TieredLog log) {
+        int epoch = log.epochOf(endOffset - 1);
+        return endOffset > log.nextOffset() || epoch == lastEpoch || epoch < 0 || lastEpoch < 0;
+    }
+}
