@@ -4,7 +4,7 @@ package io.highwater.broker.log;
 public enum AppendOrigin {
     /// A producer: everything is checked, the log assigns the offsets.
     CLIENT,
-    /// A producer, by way of [Intake]: batches are valid, the log still checks sequences and assigns the offsets.
+    /// A producer, by way of [LogValidator]: batches are valid, the log still checks sequences and assigns the offsets.
     ADMITTED,
     /// A coordinator or the controller of this node: believed, the log assigns the offsets.
     INTERNAL,

@@ -1,11 +1,11 @@
 package io.highwater.broker.log;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
 import io.highwater.broker.log.recovery.RecoveredLog;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.segment.SegmentFile;
-import io.highwater.broker.log.segment.Segments;
 import io.highwater.broker.log.store.Disk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +21,8 @@ import java.util.Optional;
 final class Durability {
     private final Disk disk;
     private final Path directory;
-    private final Segments segments;
-    private final LeaderEpochs epochs;
+    private final LogSegments segments;
+    private final LeaderEpochCache epochs;
     private long recoveryPoint;
     private long generation;
     private long epochsVersionOnDisk;
@@ -59,7 +59,7 @@ final class Durability {
     }
 
     /// No more appends go to this segment.
-    void sealed(Segment segment) {
+    void sealed(LogSegment segment) {
         sealedIndexes.addAll(segment.indexPaths());
         epochsAreDue();
     }
@@ -99,7 +99,7 @@ final class Durability {
                 directory,
                 files,
                 sealed,
-                epochsChanged ? EpochCheckpoint.encode(epochs) : new byte[0],
+                epochsChanged ? LeaderEpochCheckpointFile.encode(epochs) : new byte[0],
                 namesChanged,
                 durableEnd,
                 generation,
@@ -110,7 +110,7 @@ final class Durability {
 
     /// Returns the offset up to which the index of aborted transactions is complete on the disk. If a full disk has
     /// kept entries back, recovery must find those transactions again after a crash.
-    private long transactionsToForce(Segment segment, List<Path> files) {
+    private long transactionsToForce(LogSegment segment, List<Path> files) {
         var index = segment.transactionIndex();
         index.writePending();
         if (index.takeUnforced()) {

@@ -2,7 +2,7 @@ package io.highwater.broker.log;
 
 import static io.highwater.broker.log.epoch.EpochEnd.UNDEFINED_EPOCH;
 
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.DamagedRange;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; one thread at a time.
 final class EpochCheck {
-    private final LeaderEpochs known;
+    private final LeaderEpochCache known;
 
     /// The epoch of the last batch.
     private int last;
@@ -25,7 +25,7 @@ final class EpochCheck {
 
     private record Suspect(DamagedRange range, long lastOffset, int epochBefore) {}
 
-    EpochCheck(LeaderEpochs known, long baseOffset) {
+    EpochCheck(LeaderEpochCache known, long baseOffset) {
         this.known = known;
         var before = known.epochOf(baseOffset - 1);
         this.last = before == UNDEFINED_EPOCH ? known.epochOf(baseOffset) : before;

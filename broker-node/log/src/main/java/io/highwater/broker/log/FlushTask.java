@@ -1,6 +1,6 @@
 package io.highwater.broker.log;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
 import io.highwater.broker.log.journal.Tail;
 import io.highwater.broker.log.segment.SegmentFile;
 import io.highwater.broker.log.store.Disk;
@@ -55,7 +55,7 @@ public final class FlushTask implements Runnable {
         try {
             force();
             if (epochCheckpoint.length > 0) {
-                disk.replace(directory.resolve(EpochCheckpoint.FILE_NAME), epochCheckpoint);
+                disk.replace(directory.resolve(LeaderEpochCheckpointFile.FILE_NAME), epochCheckpoint);
             } else if (directoryChanged) {
                 disk.forceDirectory(directory);
             }

@@ -3,7 +3,7 @@ package io.highwater.broker.log;
 import io.highwater.broker.log.cleanup.Compaction;
 import io.highwater.broker.log.cleanup.CompactionCancelledException;
 import io.highwater.broker.log.cleanup.CompactionPlan;
-import io.highwater.broker.log.cleanup.Dirtiness;
+import io.highwater.broker.log.cleanup.LogToClean;
 import io.highwater.broker.log.cleanup.SegmentRepair;
 import java.util.Optional;
 
@@ -12,12 +12,12 @@ import java.util.Optional;
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogCleaner {
-    private final SegmentedLog log;
+    private final LocalLog log;
     private final LogReader reader;
     private final LogWriter writer;
     private final FailStop failStop;
 
-    LogCleaner(SegmentedLog log, LogReader reader, LogWriter writer, FailStop failStop) {
+    LogCleaner(LocalLog log, LogReader reader, LogWriter writer, FailStop failStop) {
         this.log = log;
         this.reader = reader;
         this.writer = writer;
@@ -29,12 +29,12 @@ public final class LogCleaner {
     /// @param cleanedUpTo   where the last one ended, 0 if that is not known
     /// @param highWatermark only what is replicated is touched
     /// @param durableEnd    up to where a start after a crash would find the log flushed: only there may be gaps
-    public Dirtiness dirtiness(long cleanedUpTo, long highWatermark, long durableEnd, long nowMs) {
+    public LogToClean dirtiness(long cleanedUpTo, long highWatermark, long durableEnd, long nowMs) {
         // The end of a transaction must be as durable as its records: lost, it would open the transaction again.
         var durable =
                 Math.min(highWatermark, Math.min(durableEnd, log.durability().recoveryPoint()));
         var settled = Math.min(durable, writer.producers().firstUnsettledOffset(durable));
-        return Dirtiness.of(
+        return LogToClean.of(
                 log.segments(),
                 log.localStartOffset(),
                 cleanedUpTo,
@@ -44,7 +44,7 @@ public final class LogCleaner {
     }
 
     /// Prepares a compaction, which the caller runs elsewhere and closes.
-    public LogCompaction prepareCompaction(Dirtiness dirtiness) {
+    public LogCompaction prepareCompaction(LogToClean dirtiness) {
         failStop.requireNoFault();
         var aborted = reader.abortedTransactions(log.segments().first().baseOffset(), dirtiness.end());
         var plan = new CompactionPlan(log.disk(), log.directory(), log.segments(), writer.producers(), limits());

@@ -2,8 +2,8 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.BatchVisitor;
-import io.highwater.broker.log.segment.Segment;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Records;
@@ -18,11 +18,11 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LogReader {
-    private final SegmentedLog log;
-    private final Segments segments;
+    private final LocalLog log;
+    private final LogSegments segments;
     private final TailBatches tail;
 
-    LogReader(SegmentedLog log) {
+    LogReader(LocalLog log) {
         this.log = log;
         this.segments = log.segments();
         this.tail = log.tail();
@@ -71,7 +71,7 @@ final class LogReader {
     }
 
     /// Position of the batch that holds `upper`: what may be read ends before it.
-    private int end(Segment segment, boolean isActive, long upper) {
+    private int end(LogSegment segment, boolean isActive, long upper) {
         if (upper >= log.nextOffset()) {
             return segment.size();
         }
@@ -81,7 +81,13 @@ final class LogReader {
 
     /// @param goesOn whether the next segment may be read, too
     private static Records slice(
-            Segment segment, int position, int firstSize, int maxBytes, boolean minOneBatch, int end, boolean goesOn) {
+            LogSegment segment,
+            int position,
+            int firstSize,
+            int maxBytes,
+            boolean minOneBatch,
+            int end,
+            boolean goesOn) {
         var size = Math.min(end - position, minOneBatch ? Math.max(maxBytes, firstSize) : maxBytes);
         if (size < firstSize) {
             return BufferRecords.EMPTY;
@@ -179,7 +185,7 @@ final class LogReader {
         }
     }
 
-    private static Optional<OffsetAndTimestamp> search(Segment segment, long timestamp, long fromOffset) {
+    private static Optional<OffsetAndTimestamp> search(LogSegment segment, long timestamp, long fromOffset) {
         var from = fromOffset;
         while (true) {
             var bytes = segment.findByTimestamp(timestamp, from);

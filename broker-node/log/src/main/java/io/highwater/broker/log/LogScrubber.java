@@ -1,8 +1,8 @@
 package io.highwater.broker.log;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
 import io.highwater.broker.log.segment.DamagedRange;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +11,9 @@ import java.util.Optional;
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogScrubber {
-    private final SegmentedLog log;
+    private final LocalLog log;
 
-    LogScrubber(SegmentedLog log) {
+    LogScrubber(LocalLog log) {
         this.log = log;
     }
 
@@ -39,7 +39,7 @@ public final class LogScrubber {
                 : Optional.empty();
     }
 
-    private ScrubTask task(Segment segment, long end, boolean isActive) {
+    private ScrubTask task(LogSegment segment, long end, boolean isActive) {
         var indexes = segment.storedIndexes();
         var aborted = List.copyOf(segment.transactionIndex().entries());
         return new ScrubTask(
@@ -108,12 +108,12 @@ public final class LogScrubber {
                 .contradiction()
                 .ifPresent(difference -> log.disk()
                         .reportDamage(
-                                log.directory().resolve(EpochCheckpoint.FILE_NAME),
+                                log.directory().resolve(LeaderEpochCheckpointFile.FILE_NAME),
                                 "%s. This file or the batch is wrong; the records are whole and are served"
                                         .formatted(difference)));
     }
 
-    private void judge(Segment segment, IndexCheck indexes, boolean hasGrown) {
+    private void judge(LogSegment segment, IndexCheck indexes, boolean hasGrown) {
         if (!indexes.findsOffsets(hasGrown)) {
             log.disk()
                     .reportDamage(

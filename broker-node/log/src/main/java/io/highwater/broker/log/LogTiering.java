@@ -2,9 +2,9 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.log.cleanup.Retention;
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegments;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -16,13 +16,13 @@ public final class LogTiering {
     /// A range ends after so many aborts, because they are held in memory for its upload and for its readers.
     private static final int MAX_ABORTED = 10_000;
 
-    private final SegmentedLog log;
-    private final Segments segments;
+    private final LocalLog log;
+    private final LogSegments segments;
     private final LogReader reader;
     private final LogWriter writer;
     private final FailStop failStop;
 
-    LogTiering(SegmentedLog log, LogReader reader, LogWriter writer, FailStop failStop) {
+    LogTiering(LocalLog log, LogReader reader, LogWriter writer, FailStop failStop) {
         this.log = log;
         this.segments = log.segments();
         this.reader = reader;
@@ -66,7 +66,7 @@ public final class LogTiering {
                     segment.batches().path(), (long) position + records.sizeInBytes(), "it waits for its repair");
         }
         return new SegmentRange(
-                offset, end, log.epochs().epochOf(end - 1), segment.lastAppendMs(), records, aborted, prehistory(end));
+                offset, end, log.epochs().epochOf(end - 1), segment.lastAppendMs(), records, aborted, auxState(end));
     }
 
     /// Bytes on the disk from the batch at `offset` on.
@@ -117,43 +117,44 @@ public final class LogTiering {
     }
 
     /// @param offset at most the last stable offset
-    public Prehistory prehistory(long offset) {
-        return Prehistory.before(offset, log.epochs(), writer.producers());
+    public RemoteLogAuxState auxState(long offset) {
+        return RemoteLogAuxState.before(offset, log.epochs(), writer.producers());
     }
 
     /// Whether the first segment has the file of a prehistory, sound or not.
-    public boolean hasPrehistory() {
+    public boolean hasAuxState() {
         return log.disk()
-                .exists(Prehistory.file(log.directory(), segments.first().baseOffset()));
+                .exists(RemoteLogAuxState.file(log.directory(), segments.first().baseOffset()));
     }
 
-    /// As [Prehistory#manifestRevision], from that file; [Long#MAX_VALUE] when it is unknown.
+    /// As [RemoteLogAuxState#manifestRevision], from that file; [Long#MAX_VALUE] when it is unknown.
     public long manifestRevision() {
-        return Prehistory.read(log.disk(), log.directory(), segments.first().baseOffset())
-                .map(Prehistory::manifestRevision)
+        return RemoteLogAuxState.read(
+                        log.disk(), log.directory(), segments.first().baseOffset())
+                .map(RemoteLogAuxState::manifestRevision)
                 .orElse(OptionalLong.empty())
                 .orElse(Long.MAX_VALUE);
     }
 
     /// In place of [#save] on a full disk: an empty file, which takes no block.
-    public void reserve(Prehistory prehistory) {
-        log.disk().write(Prehistory.file(log.directory(), prehistory.offset()), new byte[0]);
+    public void reserve(RemoteLogAuxState auxState) {
+        log.disk().write(RemoteLogAuxState.file(log.directory(), auxState.offset()), new byte[0]);
     }
 
     /// Must precede [#beginAt], or be undone by [#discard]. Blocking; any thread.
-    public void save(Prehistory prehistory) {
-        log.disk().replace(Prehistory.file(log.directory(), prehistory.offset()), prehistory.toBytes());
+    public void save(RemoteLogAuxState auxState) {
+        log.disk().replace(RemoteLogAuxState.file(log.directory(), auxState.offset()), auxState.toBytes());
     }
 
-    public void discard(Prehistory saved) {
-        log.disk().delete(Prehistory.file(log.directory(), saved.offset()));
+    public void discard(RemoteLogAuxState saved) {
+        log.disk().delete(RemoteLogAuxState.file(log.directory(), saved.offset()));
     }
 
     /// Drops the segments before the offset of the prehistory. A log that does not reach so far goes on there.
     ///
     /// @param startOffset from where the store has the records
     /// @return what is to be deleted later
-    public DeletionTask beginAt(Prehistory saved, long startOffset, long nowMs) {
+    public DeletionTask beginAt(RemoteLogAuxState saved, long startOffset, long nowMs) {
         return failStop.guard(() -> {
             if (saved.offset() > log.nextOffset()) {
                 var deletion = log.restartBehind(saved, startOffset, nowMs);

@@ -5,9 +5,9 @@ import static io.highwater.broker.log.AppendResult.refused;
 import io.highwater.broker.log.producer.ProducerReplay;
 import io.highwater.broker.log.producer.ProducerRestoration;
 import io.highwater.broker.log.producer.ProducerSnapshots;
-import io.highwater.broker.log.producer.ProducerStates;
+import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: none; owned by the log's shard.
 final class LogWriter {
     private final TopicPartition partition;
-    private final SegmentedLog log;
+    private final LocalLog log;
     private final ProducerSnapshots snapshots;
-    private ProducerStates producers;
+    private ProducerStateManager producers;
     private ProducerReplay replay;
 
-    LogWriter(TopicPartition partition, SegmentedLog log, ProducerSnapshots snapshots, ProducerStates producers) {
+    LogWriter(TopicPartition partition, LocalLog log, ProducerSnapshots snapshots, ProducerStateManager producers) {
         this.partition = partition;
         this.log = log;
         this.snapshots = snapshots;
@@ -46,11 +46,11 @@ final class LogWriter {
     }
 
     private AppendResult appendProduced(ByteBuf batches, int leaderEpoch, long nowMs) {
-        var verdict = Intake.admit(batches, log.config(), nowMs);
+        var verdict = LogValidator.admit(batches, log.config(), nowMs);
         try {
             return appendJudged(verdict, leaderEpoch, nowMs);
         } finally {
-            Intake.release(verdict, batches);
+            LogValidator.release(verdict, batches);
         }
     }
 
@@ -194,7 +194,7 @@ final class LogWriter {
         return isDue;
     }
 
-    private boolean mustRoll(Segment active, ByteBuf batches, long lastOffset, long nowMs) {
+    private boolean mustRoll(LogSegment active, ByteBuf batches, long lastOffset, long nowMs) {
         var config = log.config();
         var timestamp = new RecordBatch(batches, batches.readerIndex()).maxTimestamp();
         return active.isFull(lastOffset, batches.readableBytes(), config.segmentBytes())
@@ -237,17 +237,17 @@ final class LogWriter {
     }
 
     /// The log was emptied: forgets all producers but these.
-    void restarted(ProducerStates known) {
+    void restarted(ProducerStateManager known) {
         snapshots.deleteAfter(-1);
         know(known);
     }
 
-    private void know(ProducerStates known) {
+    private void know(ProducerStateManager known) {
         producers = known;
         replay = new ProducerReplay(known);
     }
 
-    ProducerStates producers() {
+    ProducerStateManager producers() {
         return producers;
     }
 

@@ -3,9 +3,9 @@ package io.highwater.broker.log;
 import io.highwater.broker.log.LogConfig.FlushMode;
 import io.highwater.broker.log.cleanup.Retention;
 import io.highwater.broker.log.epoch.EpochEnd;
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.producer.ProducerStates;
+import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.log.recovery.ClosedLog;
 import io.highwater.broker.log.recovery.LogRecovery;
 import io.highwater.broker.log.recovery.RecoveredLog;
@@ -37,7 +37,7 @@ import java.util.Optional;
 /// Thread-safety: none; owned by one shard. [FlushTask], [DeletionTask] and records that were read may travel.
 public final class PartitionLog implements AutoCloseable {
     private final TopicPartition partition;
-    private final SegmentedLog log;
+    private final LocalLog log;
     private final Durability durability;
     private final FailStop failStop;
     private final LogReader reader;
@@ -54,7 +54,7 @@ public final class PartitionLog implements AutoCloseable {
             boolean directoryChanged) {
         this.partition = partition;
         this.durability = new Durability(disk, directory, recovered, directoryChanged);
-        this.log = new SegmentedLog(disk, directory, config, recovered, durability);
+        this.log = new LocalLog(disk, directory, config, recovered, durability);
         this.failStop = new FailStop(directory);
         this.reader = new LogReader(log);
         this.writer = new LogWriter(partition, log, recovered.snapshots(), recovered.producers());
@@ -267,7 +267,7 @@ public final class PartitionLog implements AutoCloseable {
     public DeletionTask truncateFully(long newStartOffset, long nowMs) {
         return failStop.guard(() -> {
             var deletion = log.restartAt(newStartOffset, nowMs);
-            writer.restarted(new ProducerStates());
+            writer.restarted(new ProducerStateManager());
             return deletion;
         });
     }
@@ -394,7 +394,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /// Which epoch wrote what. Appends keep it up to date.
-    public LeaderEpochs epochs() {
+    public LeaderEpochCache epochs() {
         return log.epochs();
     }
 
@@ -404,7 +404,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /// The idempotent producers.
-    public ProducerStates producers() {
+    public ProducerStateManager producers() {
         return writer.producers();
     }
 

@@ -4,7 +4,7 @@ import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.BatchScanner.Step;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.DamagedRange;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFile;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.record.RecordBatch;
@@ -39,8 +39,8 @@ public final class ScrubTask implements AutoCloseable {
     /// The segment as it was when the task was prepared. Only the log's owner may look into it.
     ///
     /// @param nextOffset one past its last record
-    /// @param cuts       see [SegmentedLog#cuts]
-    record Subject(Segment segment, int size, long nextOffset, boolean isActive, long cuts) {}
+    /// @param cuts       see [LocalLog#cuts]
+    record Subject(LogSegment segment, int size, long nextOffset, boolean isActive, long cuts) {}
 
     /// @param indexFiles reads them; blocking
     ScrubTask(SegmentFile file, Subject subject, EpochCheck epochs, Supplier<IndexCheck> indexFiles) {

@@ -1,7 +1,7 @@
 package io.highwater.broker.log;
 
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.FileRecords;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 /// @param lastAppendMs when its segment was last written
 /// @param records      a share of the file, which the receiver gives back
 /// @param aborted      every aborted transaction with records in the range, wherever its marker is
-/// @param prehistory   for a replica that begins at `endOffset`
+/// @param auxState   for a replica that begins at `endOffset`
 public record SegmentRange(
         long baseOffset,
         long endOffset,
@@ -20,4 +20,4 @@ public record SegmentRange(
         long lastAppendMs,
         FileRecords records,
         List<AbortedTransaction> aborted,
-        Prehistory prehistory) {}
+        RemoteLogAuxState auxState) {}

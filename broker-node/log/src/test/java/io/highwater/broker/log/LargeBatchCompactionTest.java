@@ -3,9 +3,9 @@ package io.highwater.broker.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.log.cleanup.CleanerStats;
 import io.highwater.broker.log.cleanup.CompactionObserver;
 import io.highwater.broker.log.cleanup.CompactionSettings;
-import io.highwater.broker.log.cleanup.CompactionStats;
 import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.Header;
 import io.highwater.broker.protocol.record.Record;
@@ -111,7 +111,7 @@ class LargeBatchCompactionTest {
                 List.of(new Header("h", null)));
     }
 
-    private CompactionStats compact(PartitionLog log, long cleanedUpTo) {
+    private CleanerStats compact(PartitionLog log, long cleanedUpTo) {
         var dirtiness = log.cleaner().dirtiness(cleanedUpTo, log.nextOffset(), log.nextOffset(), fixture.nowMs);
         try (var compaction = log.cleaner().prepareCompaction(dirtiness)) {
             return compaction

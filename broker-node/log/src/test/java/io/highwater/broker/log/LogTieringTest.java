@@ -2,7 +2,7 @@ package io.highwater.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.store.SimulatedCrash;
 import io.highwater.broker.protocol.record.ControlRecordType;
 import java.util.Random;
@@ -26,9 +26,9 @@ class LogTieringTest {
         return log;
     }
 
-    private static void beginAt(PartitionLog log, Prehistory prehistory) {
-        log.tiering().save(prehistory);
-        log.tiering().beginAt(prehistory, 0, 0).run();
+    private static void beginAt(PartitionLog log, RemoteLogAuxState auxState) {
+        log.tiering().save(auxState);
+        log.tiering().beginAt(auxState, 0, 0).run();
     }
 
     private static void knowsItsHistory(LogFixture fixture, PartitionLog log) {
@@ -47,7 +47,7 @@ class LogTieringTest {
             var log = filled(fixture);
             fixture.disk.crashAfter(step);
             try {
-                beginAt(log, log.tiering().prehistory(4));
+                beginAt(log, log.tiering().auxState(4));
             } catch (SimulatedCrash _) {
                 // What the test is about.
             }
@@ -63,14 +63,14 @@ class LogTieringTest {
     void withoutRoomForThePrehistoryOldEpochsAreUnknownRatherThanWrong() {
         var fixture = fixture();
         var log = filled(fixture);
-        var prehistory = log.tiering().prehistory(4);
-        log.tiering().reserve(prehistory);
-        log.tiering().beginAt(prehistory, 0, 0).run();
+        var auxState = log.tiering().auxState(4);
+        log.tiering().reserve(auxState);
+        log.tiering().beginAt(auxState, 0, 0).run();
         fixture.disk.killProcess();
 
         var recovered = fixture.open();
 
-        assertThat(recovered.tiering().hasPrehistory()).isTrue();
+        assertThat(recovered.tiering().hasAuxState()).isTrue();
         assertThat(recovered.epochs().epochOf(3)).isNegative();
         assertThat(recovered.epochs().epochOf(4)).isEqualTo(4);
     }
@@ -78,7 +78,7 @@ class LogTieringTest {
     @Test
     void aNewReplicaKnowsWhatItNeverHad() {
         var fixture = fixture();
-        beginAt(fixture.open(), filled(fixture()).tiering().range(4).prehistory());
+        beginAt(fixture.open(), filled(fixture()).tiering().range(4).auxState());
         fixture.disk.killProcess();
 
         knowsItsHistory(fixture, fixture.open());
@@ -87,7 +87,7 @@ class LogTieringTest {
     @Test
     void aCutAmongRemoteRecordsDoesNotRaiseTheStart() {
         var log = filled(fixture());
-        beginAt(log, log.tiering().prehistory(4));
+        beginAt(log, log.tiering().auxState(4));
         log.truncateTo(2, 0);
 
         assertThat(log.logStartOffset()).isZero();

@@ -3,7 +3,7 @@ package io.highwater.broker.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.DamagedRange;
 import io.netty.buffer.Unpooled;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScrubTest {
-    private static final Path CHECKPOINT = LogFixture.DIRECTORY.resolve(EpochCheckpoint.FILE_NAME);
+    private static final Path CHECKPOINT = LogFixture.DIRECTORY.resolve(LeaderEpochCheckpointFile.FILE_NAME);
 
     private final LogFixture fixture = new LogFixture().with("segment.bytes", 400);
 

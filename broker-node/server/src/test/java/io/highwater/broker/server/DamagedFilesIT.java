@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.broker.log.store.CheckpointText;
+import io.highwater.broker.log.store.CheckpointFile;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.SystemDisk;
@@ -88,7 +88,7 @@ class DamagedFilesIT {
         // As the first compaction would leave it.
         Files.write(
                 directory.resolve("cleaner-offset-checkpoint"),
-                CheckpointText.encode(List.of("__transaction_state 0 0")));
+                CheckpointFile.encode(List.of("__transaction_state 0 0")));
         var flipped = new HashSet<Path>();
         for (String name : List.of(
                 "recovery-point-offset-checkpoint",

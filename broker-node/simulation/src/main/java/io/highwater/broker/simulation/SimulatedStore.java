@@ -1,6 +1,6 @@
 package io.highwater.broker.simulation;
 
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.store.StoreException;
@@ -93,7 +93,7 @@ final class SimulatedStore implements ObjectStore {
 
     @Override
     public Optional<Stored> get(String key) {
-        if (key.endsWith(Prehistory.SUFFIX)) {
+        if (key.endsWith(RemoteLogAuxState.SUFFIX)) {
             simulation.reached(Situation.HISTORY_SKIPPED);
         }
         return call(() -> Optional.ofNullable(objects.get(key)));

@@ -30,7 +30,7 @@ public interface TieredLog {
     long coldRevision();
 
     /// Whether the records before the local start left the disk because the store had them. If not, they were deleted.
-    boolean hasPrehistory();
+    boolean hasAuxState();
 
     /// Whether the offset lies in a closed segment whose records and transactions no clean election can change.
     boolean canUpload(long offset);

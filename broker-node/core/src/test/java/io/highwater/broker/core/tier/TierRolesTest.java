@@ -24,7 +24,7 @@ class TierRolesTest {
         long end = 35;
         long coldRevision = Long.MAX_VALUE;
         long differsFrom = Long.MAX_VALUE;
-        boolean hasPrehistory = true;
+        boolean hasAuxState = true;
         boolean keepsLocal = true;
 
         @Override
@@ -63,8 +63,8 @@ class TierRolesTest {
         }
 
         @Override
-        public boolean hasPrehistory() {
-            return hasPrehistory;
+        public boolean hasAuxState() {
+            return hasAuxState;
         }
 
         @Override
@@ -230,7 +230,7 @@ class TierRolesTest {
     @Test
     void aDeletionWithoutItsCheckpointIsNoGap() {
         log.localStart = 20;
-        log.hasPrehistory = false;
+        log.hasAuxState = false;
         leader.loaded(manifest(EPOCH - 1, 0, 10));
         assertThat(next()).isEqualTo(new TierStep.MoveStart(20));
     }
@@ -238,7 +238,7 @@ class TierRolesTest {
     @Test
     void aMissingPrehistoryDeletesNothingThatTheStoreHasInItsPlace() {
         log.localStart = 20;
-        log.hasPrehistory = false;
+        log.hasAuxState = false;
         log.epochStart = 15;
         leader.loaded(manifest(EPOCH - 1, 0, 20));
         assertThat(next()).isInstanceOf(TierStep.Blocked.class);

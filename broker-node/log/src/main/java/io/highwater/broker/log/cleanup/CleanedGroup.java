@@ -1,6 +1,6 @@
 package io.highwater.broker.log.cleanup;
 
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFiles;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param sources segments of the log, which only its shard may touch
 /// @param files   the files of the new segment
-public record CleanedGroup(List<Segment> sources, SegmentFiles files) {
+public record CleanedGroup(List<LogSegment> sources, SegmentFiles files) {
     /// Takes over a group; on any thread, returns when it has taken effect.
     @FunctionalInterface
     public interface Sink {

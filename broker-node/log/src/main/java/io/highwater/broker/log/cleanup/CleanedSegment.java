@@ -1,7 +1,7 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFiles;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /// A segment that will replace others, while it is written. Batches are collected and written in large pieces.
 final class CleanedSegment implements AutoCloseable {
-    private final Segment segment;
+    private final LogSegment segment;
     private final Disk disk;
     private final int indexIntervalBytes;
     private final int writeBytes;
     private final CompactionObserver observer;
     private final ByteBuf out;
 
-    CleanedSegment(Segment segment, Disk disk, int indexIntervalBytes, int writeBytes, CompactionObserver observer) {
+    CleanedSegment(LogSegment segment, Disk disk, int indexIntervalBytes, int writeBytes, CompactionObserver observer) {
         this.segment = segment;
         this.disk = disk;
         this.indexIntervalBytes = indexIntervalBytes;

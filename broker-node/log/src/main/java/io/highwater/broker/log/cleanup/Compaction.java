@@ -1,9 +1,9 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.producer.ProducerStates;
+import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFiles;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -43,7 +43,7 @@ public final class Compaction implements AutoCloseable {
             Path directory,
             List<CompactionSource> sources,
             List<AbortedTransaction> aborted,
-            ProducerStates producers,
+            ProducerStateManager producers,
             Limits limits,
             long firstDirtyOffset,
             long end) {
@@ -72,7 +72,7 @@ public final class Compaction implements AutoCloseable {
     /// @throws CorruptBatchException           when a batch cannot be read: the log cannot be compacted beyond it
     /// @throws DirectoryFaultException         when the disk fails, or is full
     /// @throws CompactionImpossibleException   when the memory is too small for a single key
-    public CompactionStats run(CompactionSettings settings, CompactionObserver observer, CleanedGroup.Sink sink) {
+    public CleanerStats run(CompactionSettings settings, CompactionObserver observer, CleanedGroup.Sink sink) {
         removeLeftovers();
         var hash = new KeyHash(settings.secret0(), settings.secret1());
         try (var map = new OffsetMap(hash, firstDirtyOffset, settings.mapBytes());
@@ -98,7 +98,7 @@ public final class Compaction implements AutoCloseable {
             }
             // After the log is noted as clean, a power loss must not bring the old segments back.
             disk.forceDirectory(directory);
-            return new CompactionStats(
+            return new CleanerStats(
                     firstDirtyOffset,
                     cleanEnd,
                     map.count(),
@@ -217,7 +217,7 @@ public final class Compaction implements AutoCloseable {
             CompactionObserver observer) {
         var base = group.getFirst().baseOffset();
         try (var cleaned = new CleanedSegment(
-                Segment.cleaned(disk, directory, base, limits.segmentIndexBytes(), settings.nowMs()),
+                LogSegment.cleaned(disk, directory, base, limits.segmentIndexBytes(), settings.nowMs()),
                 disk,
                 limits.indexIntervalBytes(),
                 settings.bufferBytes(),

@@ -1,8 +1,8 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.producer.ProducerStates;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.producer.ProducerStateManager;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.store.Disk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +14,11 @@ import java.util.List;
 /// @param producers of the log
 /// @param limits    from the log's settings
 public record CompactionPlan(
-        Disk disk, Path directory, Segments segments, ProducerStates producers, Compaction.Limits limits) {
+        Disk disk, Path directory, LogSegments segments, ProducerStateManager producers, Compaction.Limits limits) {
     /// A compaction of the segments before the end of the dirty part.
     ///
     /// @param aborted all aborted transactions with records before that end
-    public Compaction prepare(Dirtiness dirtiness, List<AbortedTransaction> aborted) {
+    public Compaction prepare(LogToClean dirtiness, List<AbortedTransaction> aborted) {
         var sources = new ArrayList<CompactionSource>();
         for (var i = 0; i < segments.count() - 1; i++) {
             var segment = segments.get(i);

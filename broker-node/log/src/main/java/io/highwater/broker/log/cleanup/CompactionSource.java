@@ -1,6 +1,6 @@
 package io.highwater.broker.log.cleanup;
 
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFile;
 import io.highwater.broker.log.segment.SegmentFiles;
 
@@ -10,7 +10,7 @@ import io.highwater.broker.log.segment.SegmentFiles;
 /// @param file    with a share of its count
 /// @param files   sizes
 /// @param end     where the next segment begins
-record CompactionSource(Segment segment, SegmentFile file, SegmentFiles files, long end) {
+record CompactionSource(LogSegment segment, SegmentFile file, SegmentFiles files, long end) {
     long baseOffset() {
         return files.baseOffset();
     }

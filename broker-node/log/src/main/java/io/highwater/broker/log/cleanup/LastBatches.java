@@ -1,7 +1,7 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.producer.ProducerState;
-import io.highwater.broker.log.producer.ProducerStates;
+import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.netty.util.collection.LongObjectHashMap;
 
@@ -28,7 +28,7 @@ final class LastBatches {
     }
 
     /// @param end where compaction ends: what lies before is durable
-    LastBatches(ProducerStates producers, long end) {
+    LastBatches(ProducerStateManager producers, long end) {
         this.end = end;
         producers.forEach(state -> byProducer.put(state.producerId(), new Last(state.lastOffset(), state.epoch())));
     }

@@ -1,8 +1,8 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.TimeIndex;
-import io.highwater.broker.log.segment.Segment;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 
 /// Decides how many of the oldest segments exceed a log's limits. Pure.
 ///
@@ -13,7 +13,7 @@ import io.highwater.broker.log.segment.Segments;
 public record Retention(long retentionMs, long retentionBytes, long logStartOffset, long deletableEnd) {
     /// How many segments, counted from the oldest, may be dropped. The active one is among them only because of its
     /// age or a limit of 0 bytes, and never when it is empty.
-    public int expired(Segments segments, long nextOffset, long nowMs) {
+    public int expired(LogSegments segments, long nextOffset, long nowMs) {
         var excess = segments.size() - retentionBytes;
         var count = 0;
         while (count < segments.count()) {
@@ -33,13 +33,13 @@ public record Retention(long retentionMs, long retentionBytes, long logStartOffs
         return count;
     }
 
-    private boolean hasExpired(Segment segment, long nowMs) {
+    private boolean hasExpired(LogSegment segment, long nowMs) {
         return retentionMs >= 0 && nowMs - newestMs(segment, nowMs) > retentionMs;
     }
 
     /// A timestamp in the future would keep a segment for ever, and some segments have no timestamps. For those,
     /// the time of the last append counts.
-    private static long newestMs(Segment segment, long nowMs) {
+    private static long newestMs(LogSegment segment, long nowMs) {
         var newest = segment.maxTimestamp();
         return newest == TimeIndex.NO_TIMESTAMP || newest > nowMs ? segment.lastAppendMs() : newest;
     }

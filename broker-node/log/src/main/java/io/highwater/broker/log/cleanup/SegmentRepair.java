@@ -1,7 +1,7 @@
 package io.highwater.broker.log.cleanup;
 
 import io.highwater.broker.log.index.AbortedTransaction;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.record.RecordBatches;
@@ -17,7 +17,7 @@ import java.util.List;
 public final class SegmentRepair implements AutoCloseable {
     private static final int WRITE_BYTES = 1024 * 1024;
 
-    private final Segment damaged;
+    private final LogSegment damaged;
     private final long lastModifiedMs;
     private final List<AbortedTransaction> aborted;
     private final CleanedSegment anew;
@@ -26,14 +26,15 @@ public final class SegmentRepair implements AutoCloseable {
 
     /// @param damaged the log's own, which only its shard may touch
     /// @param end     where the next segment begins
-    public SegmentRepair(Disk disk, Path directory, Segment damaged, long end, Compaction.Limits limits, long nowMs) {
+    public SegmentRepair(
+            Disk disk, Path directory, LogSegment damaged, long end, Compaction.Limits limits, long nowMs) {
         this.damaged = damaged;
         this.lastModifiedMs = damaged.files().lastModifiedMs();
         this.aborted = damaged.transactionIndex().entries();
         this.end = end;
         this.nextOffset = damaged.baseOffset();
         this.anew = new CleanedSegment(
-                Segment.cleaned(disk, directory, damaged.baseOffset(), limits.segmentIndexBytes(), nowMs),
+                LogSegment.cleaned(disk, directory, damaged.baseOffset(), limits.segmentIndexBytes(), nowMs),
                 disk,
                 limits.indexIntervalBytes(),
                 WRITE_BYTES,

@@ -1,9 +1,9 @@
 package io.highwater.broker.log.cleanup;
 
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.segment.SegmentPaths;
-import io.highwater.broker.log.segment.Segments;
 import io.highwater.broker.log.store.Disk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.List;
 ///
 /// After a crash between any two steps, the next start can complete or undo the swap; see
 /// `recovery.InterruptedCompaction`. Runs on the log's shard.
-public record SegmentSwap(Disk disk, Path directory, Segments segments, int maxIndexBytes) {
+public record SegmentSwap(Disk disk, Path directory, LogSegments segments, int maxIndexBytes) {
     /// Does the swap.
     ///
     /// @return files to be deleted later
@@ -29,7 +29,7 @@ public record SegmentSwap(Disk disk, Path directory, Segments segments, int maxI
         var retired = new ArrayList<Path>();
         group.sources().forEach(source -> retired.addAll(source.retire()));
         new SegmentPaths(directory, base, SegmentNames.SWAP).rename(disk, "");
-        segments.replace(group.sources(), Segment.existing(disk, directory, group.files(), maxIndexBytes));
+        segments.replace(group.sources(), LogSegment.existing(disk, directory, group.files(), maxIndexBytes));
         return retired;
     }
 }

@@ -9,7 +9,7 @@ import io.highwater.broker.log.store.DirectoryLock;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskEntry;
 import io.highwater.broker.log.store.DiskFullException;
-import io.highwater.broker.log.store.Seal;
+import io.highwater.broker.log.store.TextChecksum;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
@@ -61,10 +61,10 @@ public final class LogDirectory implements AutoCloseable {
     private final boolean cleanlyShutDown;
     private final long formerBrokerEpoch;
     private final ClosedLogs closedLogs;
-    private final OffsetCheckpoint recoveryPoints;
-    private final OffsetCheckpoint logStartOffsets;
-    private final OffsetCheckpoint highWatermarks;
-    private final OffsetCheckpoint cleanedOffsets;
+    private final OffsetCheckpointFile recoveryPoints;
+    private final OffsetCheckpointFile logStartOffsets;
+    private final OffsetCheckpointFile highWatermarks;
+    private final OffsetCheckpointFile cleanedOffsets;
     private volatile boolean begun;
 
     private LogDirectory(
@@ -83,10 +83,10 @@ public final class LogDirectory implements AutoCloseable {
         this.cleanlyShutDown = cleanlyShutDown;
         this.formerBrokerEpoch = formerBrokerEpoch;
         this.closedLogs = closedLogs;
-        this.recoveryPoints = new OffsetCheckpoint(disk, path.resolve(RECOVERY_POINTS));
-        this.logStartOffsets = new OffsetCheckpoint(disk, path.resolve(LOG_START_OFFSETS));
-        this.highWatermarks = new OffsetCheckpoint(disk, path.resolve(HIGH_WATERMARKS));
-        this.cleanedOffsets = new OffsetCheckpoint(disk, path.resolve(CLEANED_OFFSETS));
+        this.recoveryPoints = new OffsetCheckpointFile(disk, path.resolve(RECOVERY_POINTS));
+        this.logStartOffsets = new OffsetCheckpointFile(disk, path.resolve(LOG_START_OFFSETS));
+        this.highWatermarks = new OffsetCheckpointFile(disk, path.resolve(HIGH_WATERMARKS));
+        this.cleanedOffsets = new OffsetCheckpointFile(disk, path.resolve(CLEANED_OFFSETS));
     }
 
     /// Opens the directory with a journal that takes nothing.
@@ -111,10 +111,10 @@ public final class LogDirectory implements AutoCloseable {
                 Journal.discard(disk, path);
             }
             var checkpoints = Stream.of(RECOVERY_POINTS, HIGH_WATERMARKS)
-                    .map(name -> new OffsetCheckpoint(disk, path.resolve(name)))
+                    .map(name -> new OffsetCheckpointFile(disk, path.resolve(name)))
                     .toList();
             var restored =
-                    Journal.open(disk, path, journal, new JournalWitness(disk, path, checkpoints).outdatedSalt());
+                    Journal.open(disk, path, journal, new ForeignUseCheck(disk, path, checkpoints).outdatedSalt());
             // Without its epoch the node is not in sync, and fetches what it has lost from other replicas.
             return new LogDirectory(
                     restored, path, lock, isFirst, clean, restored.hasLosses() ? NO_EPOCH : brokerEpoch, closedLogs);
@@ -135,7 +135,7 @@ public final class LogDirectory implements AutoCloseable {
         begun = true;
         forgetPartialCleaning();
         if (journal.isOn()) {
-            new JournalWitness(disk, path, List.of(recoveryPoints, highWatermarks)).begin(journal.salt());
+            new ForeignUseCheck(disk, path, List.of(recoveryPoints, highWatermarks)).begin(journal.salt());
         }
         if (cleanlyShutDown) {
             disk.delete(path.resolve(CLEAN_SHUTDOWN));
@@ -159,7 +159,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private static long brokerEpoch(Disk disk, Path marker) {
-        var found = BROKER_EPOCH.matcher(Seal.read(disk, marker).orElse(""));
+        var found = BROKER_EPOCH.matcher(TextChecksum.read(disk, marker).orElse(""));
         return found.find() ? Long.parseLong(found.group(1)) : NO_EPOCH;
     }
 
@@ -168,7 +168,7 @@ public final class LogDirectory implements AutoCloseable {
         var marker = path.resolve(RUNNING);
         var isSameBoot = disk.exists(marker)
                 && !disk.bootId().isEmpty()
-                && Seal.read(disk, marker).orElse("").contains(disk.bootId());
+                && TextChecksum.read(disk, marker).orElse("").contains(disk.bootId());
         return isSameBoot ? brokerEpoch(disk, marker) : NO_EPOCH;
     }
 
@@ -229,7 +229,7 @@ public final class LogDirectory implements AutoCloseable {
                 found.add(new HostedPartition(
                         partition,
                         folder,
-                        closed.isPresent() ? closed.get().topicId() : PartitionMetadata.read(disk, folder),
+                        closed.isPresent() ? closed.get().topicId() : PartitionMetadataFile.read(disk, folder),
                         new LogState(
                                 starts.getOrDefault(partition, 0L),
                                 flushed.getOrDefault(partition, 0L),
@@ -247,7 +247,7 @@ public final class LogDirectory implements AutoCloseable {
                 .flatMap(entry -> COPY.matcher(entry.name()).results().map(name -> {
                     var folder = path.resolve(entry.name());
                     return new UnfinishedCopy(
-                            PartitionMetadata.read(disk, folder), Integer.parseInt(name.group(1)), folder);
+                            PartitionMetadataFile.read(disk, folder), Integer.parseInt(name.group(1)), folder);
                 }))
                 .toList();
     }
@@ -305,7 +305,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private Path createFolder(Path directory, Uuid topicId) {
         disk.createDirectories(directory);
-        PartitionMetadata.write(disk, directory, topicId);
+        PartitionMetadataFile.write(disk, directory, topicId);
         return directory;
     }
 
@@ -389,22 +389,22 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /// The recovery point of each log. Write it after flushes: recovery after a crash begins there.
-    public OffsetCheckpoint recoveryPoints() {
+    public OffsetCheckpointFile recoveryPoints() {
         return recoveryPoints;
     }
 
     /// The start offset of each log, if it is beyond the base offset of the first segment.
-    public OffsetCheckpoint logStartOffsets() {
+    public OffsetCheckpointFile logStartOffsets() {
         return logStartOffsets;
     }
 
     /// The high watermark of each replica.
-    public OffsetCheckpoint highWatermarks() {
+    public OffsetCheckpointFile highWatermarks() {
         return highWatermarks;
     }
 
     /// The offset up to which each log was compacted. A missing entry costs one extra compaction.
-    public OffsetCheckpoint cleanedOffsets() {
+    public OffsetCheckpointFile cleanedOffsets() {
         return cleanedOffsets;
     }
 
@@ -417,7 +417,8 @@ public final class LogDirectory implements AutoCloseable {
         journal.drain();
         ClosedLogs.write(disk, path, logs);
         disk.replace(
-                path.resolve(CLEAN_SHUTDOWN), Seal.of("{\"version\":0,\"brokerEpoch\":%s}".formatted(brokerEpoch)));
+                path.resolve(CLEAN_SHUTDOWN),
+                TextChecksum.of("{\"version\":0,\"brokerEpoch\":%s}".formatted(brokerEpoch)));
     }
 
     /// Notes the process that writes here from now on. If that process is killed, the next one finds everything that it
@@ -429,7 +430,8 @@ public final class LogDirectory implements AutoCloseable {
         var temporary = path.resolve(RUNNING + ".tmp");
         disk.write(
                 temporary,
-                Seal.of("{\"version\":0,\"brokerEpoch\":%s,\"bootId\":\"%s\"}".formatted(brokerEpoch, disk.bootId())));
+                TextChecksum.of(
+                        "{\"version\":0,\"brokerEpoch\":%s,\"bootId\":\"%s\"}".formatted(brokerEpoch, disk.bootId())));
         disk.move(temporary, path.resolve(RUNNING));
     }
 

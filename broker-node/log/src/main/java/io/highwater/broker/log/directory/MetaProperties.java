@@ -3,7 +3,7 @@ package io.highwater.broker.log.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.log.store.Seal;
+import io.highwater.broker.log.store.TextChecksum;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
 
     byte[] encode() {
         // The seal has a line of its own: white space would be part of a value.
-        return Seal.of("""
+        return TextChecksum.of("""
             version=1
             cluster.id=%s
             node.id=%s
@@ -32,7 +32,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     static MetaProperties read(Disk disk, Path file) {
         byte[] content = disk.readAll(file);
         var found = decode(content, file);
-        if (Seal.isOn(content) && !Arrays.equals(content, found.encode())) {
+        if (TextChecksum.isOn(content) && !Arrays.equals(content, found.encode())) {
             disk.reportDamage(
                     file,
                     "it is not what was written, and is taken as it is; after a change by hand, delete its last line");

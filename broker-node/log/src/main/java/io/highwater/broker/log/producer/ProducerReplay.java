@@ -1,11 +1,11 @@
 package io.highwater.broker.log.producer;
 
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.util.Optional;
 
 /// Brings the state of producers up to date from batches that are in the log.
-public record ProducerReplay(ProducerStates producers) {
+public record ProducerReplay(ProducerStateManager producers) {
     /// Hears of transactions that end.
     @FunctionalInterface
     public interface Listener {
@@ -13,11 +13,11 @@ public record ProducerReplay(ProducerStates producers) {
         Listener NONE = _ -> {};
 
         /// A marker with data before it.
-        void ended(EndedTransaction transaction);
+        void ended(CompletedTransaction transaction);
     }
 
     /// Takes note of every batch from the one that holds `fromOffset` to the one before `end`.
-    public void replay(Segments segments, long fromOffset, long end, Listener listener) {
+    public void replay(LogSegments segments, long fromOffset, long end, Listener listener) {
         for (var i = segments.floor(fromOffset);
                 i < segments.count() && segments.get(i).baseOffset() < end;
                 i++) {
@@ -44,7 +44,7 @@ public record ProducerReplay(ProducerStates producers) {
     ///
     /// @param activeMs when its producer was last active
     /// @return the transaction that it ended
-    public Optional<EndedTransaction> note(RecordBatch batch, long activeMs) {
+    public Optional<CompletedTransaction> note(RecordBatch batch, long activeMs) {
         if (!batch.hasProducerId()) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.highwater.broker.log.producer;
 
 import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegments;
 import java.util.Optional;
 
 /// Restores the state of a log's producers from the newest snapshot, from the batches after it, and from those batches
@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param snapshots of this log
 /// @param segments  of this log
-public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments) {
+public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segments) {
     /// How many bytes to look back at first. Enough for most logs: five batches of 16 KiB, with batches of other
     /// producers between them.
     private static final int NEAREST = 256 * 1024;
@@ -26,7 +26,7 @@ public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments
     /// What was found.
     ///
     /// @param fromOffset offset of the snapshot, or where the walk began without one
-    public record Restored(long fromOffset, ProducerStates producers) {}
+    public record Restored(long fromOffset, ProducerStateManager producers) {}
 
     /// The producers as of `end`.
     public Restored upTo(long end, long logStartOffset) {
@@ -37,12 +37,12 @@ public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments
     public Restored upTo(long end, long logStartOffset, long heardOf, ProducerReplay.Listener listener) {
         snapshots.deleteAfter(end);
         var snapshot = snapshots.newestUpTo(Math.min(end, heardOf));
-        var prehistory = snapshots.prehistory(segments.first().baseOffset());
+        var auxState = snapshots.auxState(segments.first().baseOffset());
         var producers = snapshot.producers();
-        if (prehistory.isPresent() && snapshot.offset() < prehistory.get().offset()) {
-            producers = prehistory.get().producers();
+        if (auxState.isPresent() && snapshot.offset() < auxState.get().offset()) {
+            producers = auxState.get().producers();
         } else if (producers.count() > 0) {
-            recall(producers, snapshot.offset(), logStartOffset, prehistory);
+            recall(producers, snapshot.offset(), logStartOffset, auxState);
         }
         // The marker of an open transaction may be among deleted records; missed, it would stay open for ever.
         var start =
@@ -54,13 +54,13 @@ public record ProducerRestoration(ProducerSnapshots snapshots, Segments segments
         return new Restored(from, producers);
     }
 
-    private void recall(ProducerStates producers, long end, long logStartOffset, Optional<Prehistory> prehistory) {
+    private void recall(
+            ProducerStateManager producers, long end, long logStartOffset, Optional<RemoteLogAuxState> auxState) {
         for (var distance = NEAREST; distance <= FARTHEST; distance *= GROWTH) {
             var from = Math.max(logStartOffset, offsetBefore(end, distance));
-            var seen = prehistory
-                    .filter(earlier -> earlier.offset() == from)
-                    .map(Prehistory::producers)
-                    .orElseGet(ProducerStates::new);
+            var seen = auxState.filter(earlier -> earlier.offset() == from)
+                    .map(RemoteLogAuxState::producers)
+                    .orElseGet(ProducerStateManager::new);
             try {
                 new ProducerReplay(seen).replay(segments, from, end, ProducerReplay.Listener.NONE);
             } catch (CorruptBatchException _) {

@@ -24,7 +24,7 @@ public final class ProducerSnapshot {
     private ProducerSnapshot() {}
 
     /// The content of the file for `producers` as they are now.
-    public static byte[] encode(ProducerStates producers) {
+    public static byte[] encode(ProducerStateManager producers) {
         var buffer = ByteBuffer.allocate(HEADER_SIZE + producers.count() * ENTRY_SIZE);
         buffer.putShort(VERSION).putInt(0).putInt(producers.count());
         producers.forEach(state -> buffer.putLong(state.producerId())
@@ -46,11 +46,11 @@ public final class ProducerSnapshot {
     }
 
     /// Reads a snapshot; empty when the file is torn or of another version: the next older one will do.
-    public static Optional<ProducerStates> read(Disk disk, Path file) {
+    public static Optional<ProducerStateManager> read(Disk disk, Path file) {
         return decode(disk.readAll(file));
     }
 
-    static Optional<ProducerStates> decode(byte[] content) {
+    static Optional<ProducerStateManager> decode(byte[] content) {
         var buffer = ByteBuffer.wrap(content);
         if (content.length < HEADER_SIZE
                 || buffer.getShort(0) != VERSION
@@ -58,7 +58,7 @@ public final class ProducerSnapshot {
                 || (long) buffer.getInt(COUNT_POSITION) * ENTRY_SIZE != content.length - HEADER_SIZE) {
             return Optional.empty();
         }
-        var producers = new ProducerStates();
+        var producers = new ProducerStateManager();
         buffer.position(HEADER_SIZE);
         while (buffer.hasRemaining()) {
             decodeEntry(buffer, producers);
@@ -66,7 +66,7 @@ public final class ProducerSnapshot {
         return Optional.of(producers);
     }
 
-    private static void decodeEntry(ByteBuffer buffer, ProducerStates producers) {
+    private static void decodeEntry(ByteBuffer buffer, ProducerStateManager producers) {
         var state = producers.state(buffer.getLong());
         var epoch = buffer.getShort();
         var lastSequence = buffer.getInt();

@@ -50,7 +50,7 @@ public final class ProducerSnapshots {
     }
 
     /// A state of the producers and the offset it belongs to.
-    public record Restored(long offset, ProducerStates producers) {}
+    public record Restored(long offset, ProducerStateManager producers) {}
 
     /// The newest readable snapshot at or before `offset`; no producers at offset 0 when there is none. Unreadable
     /// ones are deleted.
@@ -66,17 +66,17 @@ public final class ProducerSnapshots {
             delete(candidate);
             candidate = offsets.floor(offset);
         }
-        return new Restored(0, new ProducerStates());
+        return new Restored(0, new ProducerStateManager());
     }
 
     /// Of a log whose first segment begins at `offset`.
-    Optional<Prehistory> prehistory(long offset) {
-        return Prehistory.read(disk, directory, offset);
+    Optional<RemoteLogAuxState> auxState(long offset) {
+        return RemoteLogAuxState.read(disk, directory, offset);
     }
 
     /// Writes a snapshot for a log that ends at `offset`, and deletes the oldest if there are too many. Not forced:
     /// the checksum reveals a torn one.
-    public void take(ProducerStates producers, long offset) {
+    public void take(ProducerStateManager producers, long offset) {
         disk.write(file(offset), ProducerSnapshot.encode(producers));
         offsets.add(offset);
         while (offsets.size() > KEPT) {

@@ -65,8 +65,8 @@ public final class ProducerState {
         return -1;
     }
 
-    AppendedBatch batchIn(int slot) {
-        return new AppendedBatch(lastOffsets[slot] - offsetDeltas[slot], lastOffsets[slot], timestamps[slot]);
+    BatchMetadata batchIn(int slot) {
+        return new BatchMetadata(lastOffsets[slot] - offsetDeltas[slot], lastOffsets[slot], timestamps[slot]);
     }
 
     /// Takes note of a batch of data that was appended.

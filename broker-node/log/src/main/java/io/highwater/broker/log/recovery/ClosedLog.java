@@ -4,13 +4,13 @@ import static io.highwater.broker.log.segment.SegmentNames.CLEANED;
 import static io.highwater.broker.log.segment.SegmentNames.DELETED;
 import static io.highwater.broker.log.segment.SegmentNames.SWAP;
 
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.producer.ProducerSnapshots;
-import io.highwater.broker.log.producer.ProducerStates;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.producer.ProducerStateManager;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.segment.SegmentFiles;
 import io.highwater.broker.log.segment.SegmentSummary;
-import io.highwater.broker.log.segment.Segments;
 import io.highwater.broker.log.store.Disk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -71,9 +71,9 @@ public final class ClosedLog {
         var buffer = Unpooled.wrappedBuffer(content);
         var logStartOffset = buffer.readLong();
         var nextOffset = buffer.readLong();
-        var segments = new Segments();
+        var segments = new LogSegments();
         for (var left = buffer.readInt(); left > 0; left--) {
-            segments.add(Segment.closed(disk, directory, readSegment(buffer), maxIndexBytes));
+            segments.add(LogSegment.closed(disk, directory, readSegment(buffer), maxIndexBytes));
         }
         var newest = segments.active().batches();
         var size = disk.size(newest.path());
@@ -81,7 +81,7 @@ public final class ClosedLog {
             listener.on(new RecoveryEvent.ChangedWhileClosed(newest.path(), newest.size(), size));
             return Optional.empty();
         }
-        var epochs = new LeaderEpochs();
+        var epochs = new LeaderEpochCache();
         for (var left = buffer.readInt(); left > 0; left--) {
             epochs.assign(buffer.readInt(), buffer.readLong());
         }
@@ -94,7 +94,7 @@ public final class ClosedLog {
                 logStartOffset,
                 nextOffset,
                 nextOffset,
-                ProducerStates.read(buffer),
+                ProducerStateManager.read(buffer),
                 ProducerSnapshots.at(snapshots, disk, directory),
                 epochs,
                 epochs.version()));

@@ -1,9 +1,9 @@
 package io.highwater.broker.log.recovery;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
 import io.highwater.broker.log.producer.ProducerSnapshots;
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFiles;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.Disk;
@@ -37,7 +37,7 @@ final class LogFolder {
     /// @param segments  by offset, none of them opened yet
     /// @param snapshots of the producers
     /// @param hasEpochs whether there is a checkpoint of the leader epochs
-    record Content(List<Segment> segments, ProducerSnapshots snapshots, boolean hasEpochs) {}
+    record Content(List<LogSegment> segments, ProducerSnapshots snapshots, boolean hasEpochs) {}
 
     /// Removes left-over files and returns the rest.
     Content content() {
@@ -53,12 +53,12 @@ final class LogFolder {
         }
         removeTiered(files, found);
         removeOrphans(files, found);
-        var segments = new ArrayList<Segment>(found.size());
-        found.values().forEach(segment -> segments.add(Segment.existing(disk, directory, segment, maxIndexBytes)));
+        var segments = new ArrayList<LogSegment>(found.size());
+        found.values().forEach(segment -> segments.add(LogSegment.existing(disk, directory, segment, maxIndexBytes)));
         return new Content(
                 segments,
                 ProducerSnapshots.among(files.keySet(), disk, directory),
-                files.containsKey(EpochCheckpoint.FILE_NAME));
+                files.containsKey(LeaderEpochCheckpointFile.FILE_NAME));
     }
 
     private Map<String, DiskEntry> removeLeftovers(List<DiskEntry> entries) {
@@ -94,7 +94,7 @@ final class LogFolder {
     /// A crash may bring back some of the segments that were dropped in favour of the object store, and not others.
     private void removeTiered(Map<String, DiskEntry> files, NavigableMap<Long, SegmentFiles> found) {
         long localStart = found.descendingKeySet().stream()
-                .filter(offset -> files.containsKey(SegmentNames.name(offset, Prehistory.SUFFIX)))
+                .filter(offset -> files.containsKey(SegmentNames.name(offset, RemoteLogAuxState.SUFFIX)))
                 .findFirst()
                 .orElse(0L);
         var tiered = found.headMap(localStart);
@@ -105,8 +105,8 @@ final class LogFolder {
     /// An index without a log is what a crash between two deletions leaves.
     private void removeOrphans(Map<String, DiskEntry> files, Map<Long, SegmentFiles> found) {
         for (var name : files.keySet()) {
-            for (var suffix :
-                    List.of(SegmentNames.INDEX, SegmentNames.TIME_INDEX, SegmentNames.TXN_INDEX, Prehistory.SUFFIX)) {
+            for (var suffix : List.of(
+                    SegmentNames.INDEX, SegmentNames.TIME_INDEX, SegmentNames.TXN_INDEX, RemoteLogAuxState.SUFFIX)) {
                 var offset = SegmentNames.offset(name, suffix);
                 if (offset.isPresent() && !found.containsKey(offset.getAsLong())) {
                     delete(name);

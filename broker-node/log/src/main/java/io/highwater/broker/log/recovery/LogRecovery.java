@@ -1,13 +1,13 @@
 package io.highwater.broker.log.recovery;
 
-import io.highwater.broker.log.epoch.EpochCheckpoint;
-import io.highwater.broker.log.epoch.LeaderEpochs;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
+import io.highwater.broker.log.epoch.LeaderEpochCheckpointFile;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.BatchScanner;
 import io.highwater.broker.log.segment.BatchScanner.Damage;
 import io.highwater.broker.log.segment.CorruptBatchException;
-import io.highwater.broker.log.segment.Segment;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.nio.file.Path;
@@ -27,8 +27,8 @@ public final class LogRecovery {
     private final RecoverySettings settings;
     private final RecoveryListener listener;
     private final LogFolder.Content folder;
-    private final Segments segments = new Segments();
-    private final LeaderEpochs epochs;
+    private final LogSegments segments = new LogSegments();
+    private final LeaderEpochCache epochs;
     private final long epochsVersionOnDisk;
     private long nextOffset;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
@@ -47,7 +47,7 @@ public final class LogRecovery {
         this.settings = settings;
         this.listener = listener;
         this.folder = new LogFolder(disk, directory, settings.maxIndexBytes(), listener).content();
-        this.epochs = folder.hasEpochs() ? EpochCheckpoint.read(disk, directory) : new LeaderEpochs();
+        this.epochs = folder.hasEpochs() ? LeaderEpochCheckpointFile.read(disk, directory) : new LeaderEpochCache();
         this.epochsVersionOnDisk = epochs.version();
     }
 
@@ -60,8 +60,8 @@ public final class LogRecovery {
     public RecoveredLog recover(boolean isTiered) {
         folder.segments().stream()
                 .findFirst()
-                .flatMap(first -> Prehistory.read(disk, directory, first.baseOffset()))
-                .ifPresent(prehistory -> prehistory.restore(epochs));
+                .flatMap(first -> RemoteLogAuxState.read(disk, directory, first.baseOffset()))
+                .ifPresent(auxState -> auxState.restore(epochs));
         loadSegments(folder.segments());
         confirmLast(Integer.MAX_VALUE);
         var logStartOffset = settings.logStartOffset();
@@ -76,7 +76,7 @@ public final class LogRecovery {
         var localStartOffset = Math.max(logStartOffset, segments.first().baseOffset());
         logStartOffset = isTiered ? Math.max(0, logStartOffset) : localStartOffset;
         // A disk without room for the prehistory may have had none for the checkpoint of the epochs either.
-        if (logStartOffset < localStartOffset && !Prehistory.wasSaved(disk, directory, localStartOffset)) {
+        if (logStartOffset < localStartOffset && !RemoteLogAuxState.wasSaved(disk, directory, localStartOffset)) {
             epochs.truncateFromStart(localStartOffset);
         }
         epochs.truncateFromEnd(nextOffset);
@@ -95,7 +95,7 @@ public final class LogRecovery {
                 epochsVersionOnDisk);
     }
 
-    private void loadSegments(List<Segment> found) {
+    private void loadSegments(List<LogSegment> found) {
         for (var i = 0; i < found.size(); i++) {
             var segment = found.get(i);
             var isLast = i == found.size() - 1;
@@ -118,7 +118,7 @@ public final class LogRecovery {
     /// Returns whether the log ends in this segment although others follow: because it was cut, or because records
     /// are missing between its end and the next segment. (Compaction leaves such gaps too, but only in the flushed
     /// part.)
-    private boolean load(Segment segment, boolean isLast, long end) {
+    private boolean load(LogSegment segment, boolean isLast, long end) {
         var before = segment.size();
         if (settings.cleanShutdown()) {
             if (!isLast) {
@@ -134,7 +134,7 @@ public final class LogRecovery {
     }
 
     /// Goes on where a clean stop left off. Returns false when the end or the indexes are not what a clean stop leaves.
-    private boolean resumes(Segment segment) {
+    private boolean resumes(LogSegment segment) {
         nextOffset = segment.baseOffset();
         try {
             return segment.resume((batch, _) -> nextOffset = batch.nextOffset()).isEmpty();
@@ -146,7 +146,7 @@ public final class LogRecovery {
     }
 
     /// Walks through the whole segment. Returns whether it was cut.
-    private boolean check(Segment segment, int before) {
+    private boolean check(LogSegment segment, int before) {
         nextOffset = segment.baseOffset();
         var damage = segment.rebuild(settings.indexIntervalBytes(), this::faultOf);
         listener.on(new RecoveryEvent.SegmentChecked(segment.batches().path(), before));
@@ -198,14 +198,14 @@ public final class LogRecovery {
         }
     }
 
-    private void cut(Segment segment, Damage damage, int before) {
+    private void cut(LogSegment segment, Damage damage, int before) {
         segment.batches().truncateTo(damage.position());
         segment.batches().force();
         listener.on(new RecoveryEvent.TailCut(
                 segment.batches().path(), damage.position(), (long) before - damage.position(), damage.reason()));
     }
 
-    private void drop(Segment segment) {
+    private void drop(LogSegment segment) {
         listener.on(new RecoveryEvent.SegmentDropped(segment.batches().path(), segment.size()));
         segment.retire().forEach(disk::delete);
     }
@@ -220,7 +220,7 @@ public final class LogRecovery {
     }
 
     private void startAt(long offset) {
-        segments.add(Segment.create(disk, directory, offset, settings.maxIndexBytes(), settings.nowMs()));
+        segments.add(LogSegment.create(disk, directory, offset, settings.maxIndexBytes(), settings.nowMs()));
         nextOffset = offset;
     }
 }

@@ -1,10 +1,10 @@
 package io.highwater.broker.log.recovery;
 
-import io.highwater.broker.log.producer.EndedTransaction;
+import io.highwater.broker.log.producer.CompletedTransaction;
 import io.highwater.broker.log.producer.ProducerRestoration;
 import io.highwater.broker.log.producer.ProducerSnapshots;
-import io.highwater.broker.log.producer.ProducerStates;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.producer.ProducerStateManager;
+import io.highwater.broker.log.segment.LogSegments;
 import java.nio.file.Path;
 
 /// Restores the state of the producers, and completes the indexes of aborted transactions: their entries for markers
@@ -26,7 +26,7 @@ final class ProducerRecovery {
     /// Starts from the newest snapshot, unless transactions have to be indexed from further back.
     ///
     /// @param markersFound whether there are markers behind the recovery point
-    ProducerStates recover(Segments segments, long logStartOffset, long nextOffset, boolean markersFound) {
+    ProducerStateManager recover(LogSegments segments, long logStartOffset, long nextOffset, boolean markersFound) {
         var trusted = Math.min(trustedIndexEnd(segments), nextOffset);
         cutIndexes(segments, trusted);
         var complete = !markersFound && trusted >= Math.min(settings.recoveryPoint(), nextOffset);
@@ -45,7 +45,7 @@ final class ProducerRecovery {
 
     /// The indexes know all markers before this offset. The valid part of a torn index stays: it may be flushed, and
     /// the next recovery would not miss it if this one were interrupted.
-    private long trustedIndexEnd(Segments segments) {
+    private long trustedIndexEnd(LogSegments segments) {
         var flushed = settings.cleanShutdown() ? Long.MAX_VALUE : settings.recoveryPoint();
         for (var i = 0; i < segments.count(); i++) {
             var index = segments.get(i).transactionIndex();
@@ -56,13 +56,13 @@ final class ProducerRecovery {
         return flushed;
     }
 
-    private static void cutIndexes(Segments segments, long offset) {
+    private static void cutIndexes(LogSegments segments, long offset) {
         for (var i = segments.floor(offset); i < segments.count(); i++) {
             segments.get(i).transactionIndex().truncateTo(offset);
         }
     }
 
-    private static void index(Segments segments, EndedTransaction ended, long fromOffset) {
+    private static void index(LogSegments segments, CompletedTransaction ended, long fromOffset) {
         if (ended.lastOffset() >= fromOffset) {
             ended.indexIn(segments.get(segments.floor(ended.lastOffset())));
         }

@@ -1,9 +1,9 @@
 package io.highwater.broker.log.recovery;
 
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.producer.ProducerSnapshots;
-import io.highwater.broker.log.producer.ProducerStates;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.producer.ProducerStateManager;
+import io.highwater.broker.log.segment.LogSegments;
 
 /// A log that is ready for use.
 ///
@@ -16,11 +16,11 @@ import io.highwater.broker.log.segment.Segments;
 /// @param epochs         as of `nextOffset`
 /// @param epochsVersionOnDisk version of the epochs that their file holds; an older one when recovery found more
 public record RecoveredLog(
-        Segments segments,
+        LogSegments segments,
         long logStartOffset,
         long nextOffset,
         long recoveryPoint,
-        ProducerStates producers,
+        ProducerStateManager producers,
         ProducerSnapshots snapshots,
-        LeaderEpochs epochs,
+        LeaderEpochCache epochs,
         long epochsVersionOnDisk) {}

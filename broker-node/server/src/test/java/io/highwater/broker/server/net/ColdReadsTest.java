@@ -2,7 +2,7 @@ package io.highwater.broker.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.broker.log.segment.Segment;
+import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.server.api.ClientConnection;
@@ -32,13 +32,13 @@ class ColdReadsTest {
     private final SlowDisk disk = new SlowDisk();
     private final ClientConnection client =
             new ClientConnection(1, new ManualShard(), "PLAINTEXT", InetAddress.getLoopbackAddress());
-    private Segment segment;
+    private LogSegment segment;
     private Reply next;
     private final ColdReads reads = new ColdReads((_, _) -> CompletableFuture.completedFuture(next), disk);
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
-        segment = Segment.create(new SystemDisk(), directory, 0, 1_024, 0);
+        segment = LogSegment.create(new SystemDisk(), directory, 0, 1_024, 0);
         Files.write(segment.batches().path(), new byte[LARGE_BYTES]);
     }
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.cluster;
 
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
 import io.highwater.broker.protocol.message.BrokerHeartbeatRequest.EpochStart;
@@ -36,7 +36,7 @@ public final class ReplicaReports {
 
     /// The partition has no leader, and the controller may have to compare its logs.
     public void leaderless(Partition partition) {
-        LeaderEpochs epochs = partition.log().epochs();
+        LeaderEpochCache epochs = partition.log().epochs();
         add(
                 logs,
                 partition,

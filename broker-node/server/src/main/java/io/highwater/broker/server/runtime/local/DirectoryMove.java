@@ -6,7 +6,7 @@ import io.highwater.broker.log.FetchResult;
 import io.highwater.broker.log.FlushTask;
 import io.highwater.broker.log.LogTiering;
 import io.highwater.broker.log.PartitionLog;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -182,15 +182,15 @@ final class DirectoryMove implements FutureReplica {
 
     private void skipTiered(Copies.Copy to) {
         LogTiering own = partition.log().tiering();
-        Prehistory prehistory =
-                own.prehistory(partition.log().localStartOffset()).inManifest(own.manifestRevision());
+        RemoteLogAuxState auxState =
+                own.auxState(partition.log().localStartOffset()).inManifest(own.manifestRevision());
         long start = partition.logStartOffset();
         LogTiering tiering = to.log().tiering();
         isOnDisk = false;
         work(
                 () -> {
-                    tiering.save(prehistory);
-                    return prehistory;
+                    tiering.save(auxState);
+                    return auxState;
                 },
                 saved -> {
                     partition

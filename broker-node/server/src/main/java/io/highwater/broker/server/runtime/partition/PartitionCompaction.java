@@ -5,7 +5,7 @@ import io.highwater.broker.log.LogCompaction;
 import io.highwater.broker.log.LogRepair;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.cleanup.CompactionCancelledException;
-import io.highwater.broker.log.cleanup.Dirtiness;
+import io.highwater.broker.log.cleanup.LogToClean;
 import io.highwater.broker.server.runtime.shard.Background;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public final class PartitionCompaction {
     /// How much waits; empty when this partition is not to be compacted, or is being so.
     ///
     /// @param durableEnd up to where a start after a crash would take the log for flushed
-    public Optional<Dirtiness> survey(long cleanedUpTo, long durableEnd) {
+    public Optional<LogToClean> survey(long cleanedUpTo, long durableEnd) {
         PartitionLog log = partition.log();
         if (!log.config().compacts() || underWay || !isWanted()) {
             return Optional.empty();

@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.partition;
 import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogTiering;
 import io.highwater.broker.log.PartitionLog;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.runtime.shard.Background;
 import java.util.concurrent.CompletableFuture;
@@ -105,16 +105,16 @@ public final class PartitionTiering {
     /// that does not reach so far must not grow either.
     ///
     /// @param startOffset from where the store has all records before it
-    public CompletionStage<Void> beginAt(Prehistory prehistory, long startOffset) {
+    public CompletionStage<Void> beginAt(RemoteLogAuxState auxState, long startOffset) {
         int leaderEpoch = partition.leaderEpoch();
         LogTiering tiering = log.tiering();
         long end = log.nextOffset();
-        boolean skips = prehistory.offset() > end;
+        boolean skips = auxState.offset() > end;
         isWriting = true;
         return background
                 .submit(partition.shard(), () -> {
-                    tiering.save(prehistory);
-                    return prehistory;
+                    tiering.save(auxState);
+                    return auxState;
                 })
                 .thenAccept(saved -> {
                     if (isUnchanged(leaderEpoch) && (!skips || log.nextOffset() == end)) {
@@ -131,8 +131,8 @@ public final class PartitionTiering {
                 })
                 .exceptionallyCompose(error -> error.getCause() instanceof DiskFullException
                                 && isUnchanged(leaderEpoch)
-                                && prehistory.offset() <= log.recoveryPoint()
-                        ? makeRoomFirst(prehistory, startOffset)
+                                && auxState.offset() <= log.recoveryPoint()
+                        ? makeRoomFirst(auxState, startOffset)
                         : CompletableFuture.failedFuture(error))
                 .whenComplete((_, _) -> {
                     isWriting = false;
@@ -142,18 +142,18 @@ public final class PartitionTiering {
 
     /// On a full disk the segments must go before the prehistory can be written. Until it is, a crash is covered as
     /// with ordinary retention: by the snapshots and the epoch checkpoint.
-    private CompletionStage<Void> makeRoomFirst(Prehistory prehistory, long startOffset) {
+    private CompletionStage<Void> makeRoomFirst(RemoteLogAuxState auxState, long startOffset) {
         LogTiering tiering = log.tiering();
         try {
-            tiering.reserve(prehistory);
+            tiering.reserve(auxState);
         } catch (DiskFullException _) {
             // Room matters more. The file counts only after a crash, and if the store ends before the local start then.
         }
         DeletionTask deletion =
-                tiering.beginAt(prehistory, startOffset, partition.shard().nowMs());
+                tiering.beginAt(auxState, startOffset, partition.shard().nowMs());
         return background.submit(partition.shard(), () -> {
             deletion.run();
-            tiering.save(prehistory);
+            tiering.save(auxState);
             return null;
         });
     }

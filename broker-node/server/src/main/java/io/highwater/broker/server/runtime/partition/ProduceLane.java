@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.partition;
 
-import io.highwater.broker.log.Intake;
 import io.highwater.broker.log.LogConfig;
+import io.highwater.broker.log.LogValidator;
 import io.highwater.broker.protocol.record.BatchValidation;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -52,7 +52,7 @@ final class ProduceLane {
             } catch (RuntimeException e) {
                 answer.completeExceptionally(e);
             } finally {
-                Intake.release(verdict, produced);
+                LogValidator.release(verdict, produced);
             }
         }
     }
@@ -61,7 +61,9 @@ final class ProduceLane {
     /// buffer must stay valid until then.
     CompletionStage<AppendOutcome> enter(
             ByteBuf produced, Function<BatchValidation, CompletionStage<AppendOutcome>> next) {
-        if (!busy && Intake.glance(produced, config.get(), shard.nowMs()) instanceof Intake.Glance.Known(var verdict)) {
+        if (!busy
+                && LogValidator.precheck(produced, config.get(), shard.nowMs())
+                        instanceof LogValidator.Precheck.Known(var verdict)) {
             return next.apply(verdict);
         }
         var here = new Waiting(produced, next, new CompletableFuture<>());
@@ -74,9 +76,9 @@ final class ProduceLane {
     }
 
     private void judge(Waiting head) {
-        switch (Intake.glance(head.produced(), config.get(), shard.nowMs())) {
-            case Intake.Glance.Known(var verdict) -> head.goOn(verdict);
-            case Intake.Glance.Costly _ -> judgeElsewhere(head);
+        switch (LogValidator.precheck(head.produced(), config.get(), shard.nowMs())) {
+            case LogValidator.Precheck.Known(var verdict) -> head.goOn(verdict);
+            case LogValidator.Precheck.Costly _ -> judgeElsewhere(head);
         }
     }
 
@@ -85,7 +87,7 @@ final class ProduceLane {
         var settings = config.get();
         var nowMs = shard.nowMs();
         background
-                .compute(shard, () -> Intake.admit(head.produced(), settings, nowMs))
+                .compute(shard, () -> LogValidator.admit(head.produced(), settings, nowMs))
                 .whenComplete((verdict, error) -> {
                     if (error == null) {
                         head.goOn(verdict);

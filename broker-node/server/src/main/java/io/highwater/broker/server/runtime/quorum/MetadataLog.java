@@ -8,7 +8,7 @@ import io.highwater.broker.log.AppendResult;
 import io.highwater.broker.log.FetchResult;
 import io.highwater.broker.log.FlushTask;
 import io.highwater.broker.log.PartitionLog;
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.RecordBatches;
@@ -82,14 +82,14 @@ public final class MetadataLog implements RaftLog {
 
     @Override
     public LogPosition end() {
-        LeaderEpochs epochs = log.epochs();
+        LeaderEpochCache epochs = log.epochs();
         return new LogPosition(
                 log.nextOffset(), epochs.count() == 0 ? snapshot().epoch() : epochs.latestEpoch());
     }
 
     @Override
     public LogPosition endOf(int epoch) {
-        LeaderEpochs epochs = log.epochs();
+        LeaderEpochCache epochs = log.epochs();
         for (int slot = epochs.count() - 1; slot >= 0; slot--) {
             if (epochs.epochAt(slot) <= epoch) {
                 long end = slot == epochs.count() - 1 ? log.nextOffset() : epochs.startOffsetAt(slot + 1);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.highwater.broker.core.raft.ElectionState;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.log.store.Seal;
+import io.highwater.broker.log.store.TextChecksum;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class QuorumState {
         if (!disk.exists(file)) {
             return new ElectionState(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());
         }
-        String text = Seal.read(disk, file)
+        String text = TextChecksum.read(disk, file)
                 .orElseThrow(() -> new DamagedMetadataException(file, "it is not what was written"));
         int epoch = number(text, "leaderEpoch");
         int leaderId = number(text, "leaderId");
@@ -84,6 +84,6 @@ final class QuorumState {
                 + ",\"votedId\":" + votedId
                 + ",\"votedDirectoryId\":\"" + votedDirectory
                 + "\",\"data_version\":1}";
-        disk.replace(file, Seal.of(text));
+        disk.replace(file, TextChecksum.of(text));
     }
 }

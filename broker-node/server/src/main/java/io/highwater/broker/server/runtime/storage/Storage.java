@@ -6,7 +6,7 @@ import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.directory.ClosedPartition;
 import io.highwater.broker.log.directory.HostedPartition;
 import io.highwater.broker.log.directory.LogDirectory;
-import io.highwater.broker.log.directory.OffsetCheckpoint;
+import io.highwater.broker.log.directory.OffsetCheckpointFile;
 import io.highwater.broker.log.directory.UnusableDirectoryException;
 import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.recovery.ClosedLog;
@@ -399,7 +399,7 @@ public final class Storage implements AutoCloseable {
     }
 
     /// Where is noted up to which offset the logs of a partition's directory are compacted.
-    public Optional<OffsetCheckpoint> cleanedOffsets(TopicPartition partition) {
+    public Optional<OffsetCheckpointFile> cleanedOffsets(TopicPartition partition) {
         return placements.of(partition).map(placement -> placement.directory().cleanedOffsets());
     }
 

@@ -7,7 +7,7 @@ import io.highwater.broker.core.tier.TierLeader;
 import io.highwater.broker.core.tier.TierRole;
 import io.highwater.broker.core.tier.TierStep;
 import io.highwater.broker.log.SegmentRange;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -322,8 +322,8 @@ final class Archiver {
 
     private CompletionStage<Void> dropLocal(Manifest manifest, long offset) {
         log.agreesWith(manifest);
-        Prehistory prehistory = partition.log().tiering().prehistory(offset);
-        return partition.tiering().beginAt(prehistory.inManifest(manifest.revision()), log.startOffset());
+        RemoteLogAuxState auxState = partition.log().tiering().auxState(offset);
+        return partition.tiering().beginAt(auxState.inManifest(manifest.revision()), log.startOffset());
     }
 
     private CompletionStage<Void> skip(Term now, Manifest manifest) {
@@ -331,8 +331,8 @@ final class Archiver {
         long end = log.nextOffset();
         long start = Math.clamp(log.startOffset(), manifest.startOffset(), last.endOffset());
         boolean leads = partition.isLeader();
-        return call(shared.catalogue(), 0, () -> leads ? remote.adopt(last) : remote.prehistory(last))
-                .thenCompose(prehistory -> {
+        return call(shared.catalogue(), 0, () -> leads ? remote.adopt(last) : remote.auxState(last))
+                .thenCompose(auxState -> {
                     if (!now.equals(term) || log.nextOffset() != end) {
                         return CompletableFuture.completedFuture(null);
                     }
@@ -343,7 +343,7 @@ final class Archiver {
                                     end,
                                     last.endOffset());
                     log.agreesWith(manifest);
-                    return partition.tiering().beginAt(prehistory.inManifest(manifest.revision()), start);
+                    return partition.tiering().beginAt(auxState.inManifest(manifest.revision()), start);
                 });
     }
 

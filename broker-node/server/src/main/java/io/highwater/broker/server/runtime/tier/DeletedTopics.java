@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.tier;
 
-import io.highwater.broker.log.store.CheckpointText;
+import io.highwater.broker.log.store.CheckpointFile;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.Disk;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class DeletedTopics {
     DeletedTopics(Disk disk, Path directory) {
         this.disk = disk;
         this.file = directory.resolve("deleted-tiered-topics");
-        topics.addAll(CheckpointText.read(disk, file, fields -> fields[0], "the store keeps these topics"));
+        topics.addAll(CheckpointFile.read(disk, file, fields -> fields[0], "the store keeps these topics"));
     }
 
     /// As [Archive#topic] names them.
@@ -50,7 +50,7 @@ final class DeletedTopics {
     private void write() {
         writing.lock();
         try {
-            disk.replace(file, CheckpointText.encode(all()));
+            disk.replace(file, CheckpointFile.encode(all()));
         } catch (DirectoryFaultException e) {
             LOG.warn("cannot write {}, so a restart may leave deleted topics in the store: {}", file, e.getMessage());
         } finally {

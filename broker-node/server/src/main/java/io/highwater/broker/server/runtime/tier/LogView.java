@@ -76,8 +76,8 @@ final class LogView implements TieredLog {
     }
 
     @Override
-    public boolean hasPrehistory() {
-        return log.tiering().hasPrehistory();
+    public boolean hasAuxState() {
+        return log.tiering().hasAuxState();
     }
 
     @Override

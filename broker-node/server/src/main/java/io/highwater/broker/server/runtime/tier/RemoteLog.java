@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.tier;
 import io.highwater.broker.core.tier.Manifest;
 import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import io.highwater.broker.log.SegmentRange;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.DirectoryFaultException;
@@ -69,8 +69,8 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         // The small ones first: a store that refuses a large body may close the connection without saying why.
         store.put(key(segment) + INDEX, ObjectStore.Content.of(Envelope.seal(index::write)));
         store.put(
-                key(segment) + Prehistory.SUFFIX,
-                ObjectStore.Content.of(range.prehistory().toBytes()));
+                key(segment) + RemoteLogAuxState.SUFFIX,
+                ObjectStore.Content.of(range.auxState().toBytes()));
         store.put(key(segment) + SegmentNames.LOG, new ObjectStore.Content(size, range.records()::stream));
         return segment;
     }
@@ -119,24 +119,24 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     ///
     /// @param key as [#key]
     void delete(String key) {
-        Stream.of(SegmentNames.LOG, Prehistory.SUFFIX, INDEX).forEach(suffix -> store.delete(key + suffix));
+        Stream.of(SegmentNames.LOG, RemoteLogAuxState.SUFFIX, INDEX).forEach(suffix -> store.delete(key + suffix));
     }
 
-    /// As [#prehistory], for a leader. A restored controller gives out the same producer ids again, and the batches of
+    /// As [#auxState], for a leader. A restored controller gives out the same producer ids again, and the batches of
     /// their new owners would pass for duplicates. So the producers are removed, also for the followers.
-    Prehistory adopt(RemoteLogSegmentMetadata segment) {
-        Prehistory epochs = prehistory(segment).withoutProducers();
-        store.put(key(segment) + Prehistory.SUFFIX, ObjectStore.Content.of(epochs.toBytes()));
+    RemoteLogAuxState adopt(RemoteLogSegmentMetadata segment) {
+        RemoteLogAuxState epochs = auxState(segment).withoutProducers();
+        store.put(key(segment) + RemoteLogAuxState.SUFFIX, ObjectStore.Content.of(epochs.toBytes()));
         return epochs;
     }
 
-    Prehistory prehistory(RemoteLogSegmentMetadata segment) {
-        return store.get(key(segment) + Prehistory.SUFFIX)
-                .flatMap(stored -> Prehistory.of(stored.content()))
-                .filter(prehistory -> prehistory.offset() == segment.endOffset())
+    RemoteLogAuxState auxState(RemoteLogSegmentMetadata segment) {
+        return store.get(key(segment) + RemoteLogAuxState.SUFFIX)
+                .flatMap(stored -> RemoteLogAuxState.of(stored.content()))
+                .filter(auxState -> auxState.offset() == segment.endOffset())
                 .orElseThrow(() -> new DamagedObjectException(
                         "%s in %s is damaged or missing; restore it, or wait for the next upload"
-                                .formatted(key(segment) + Prehistory.SUFFIX, store)));
+                                .formatted(key(segment) + RemoteLogAuxState.SUFFIX, store)));
     }
 
     /// Empty when it is damaged or missing.

@@ -2,13 +2,13 @@ package io.highwater.broker.server.runtime.upkeep;
 
 import io.highwater.broker.log.LogCompaction;
 import io.highwater.broker.log.cleanup.CleanedGroup;
+import io.highwater.broker.log.cleanup.CleanerStats;
 import io.highwater.broker.log.cleanup.CompactionCancelledException;
 import io.highwater.broker.log.cleanup.CompactionImpossibleException;
 import io.highwater.broker.log.cleanup.CompactionObserver;
 import io.highwater.broker.log.cleanup.CompactionSettings;
-import io.highwater.broker.log.cleanup.CompactionStats;
-import io.highwater.broker.log.cleanup.Dirtiness;
-import io.highwater.broker.log.directory.OffsetCheckpoint;
+import io.highwater.broker.log.cleanup.LogToClean;
+import io.highwater.broker.log.directory.OffsetCheckpointFile;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
@@ -60,7 +60,7 @@ public final class Compactor implements AutoCloseable {
     private record Uncleanable(Uuid topicId, int partition) {}
 
     /// A log that is due.
-    private record Candidate(Partition partition, Dirtiness dirtiness, boolean isDue) {}
+    private record Candidate(Partition partition, LogToClean dirtiness, boolean isDue) {}
 
     /// @param setup  what holds now; asked again and again
     /// @param random secrets of the hashes of keys
@@ -181,7 +181,7 @@ public final class Compactor implements AutoCloseable {
 
     // --- doing it
 
-    private boolean compact(Partition partition, Dirtiness dirtiness) {
+    private boolean compact(Partition partition, LogToClean dirtiness) {
         if (checkpoints.recoveryPoint(partition) < dirtiness.end()) {
             // A start after a crash takes a gap for a loss unless the checkpoint says that all was flushed.
             checkpoints.write();
@@ -214,7 +214,7 @@ public final class Compactor implements AutoCloseable {
 
     private void run(Partition partition, LogCompaction compaction) {
         long start = System.nanoTime();
-        CompactionStats stats = compaction
+        CleanerStats stats = compaction
                 .work()
                 .run(
                         settings(partition),
@@ -244,7 +244,7 @@ public final class Compactor implements AutoCloseable {
                         stats.mapBytes());
     }
 
-    private static void note(OffsetCheckpoint cleaned, Partition partition, long offset) {
+    private static void note(OffsetCheckpointFile cleaned, Partition partition, long offset) {
         cleaned.put(partition.id(), offset);
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// A map of this file: creation, append, lookup, recovery, life cycle, plain facts.
 ///
 /// Thread-safety: none; owned by the log's shard. [FileRecords] it hands out may travel.
-public final class Segment implements AutoCloseable {
+public final class LogSegment implements AutoCloseable {
     private final Disk disk;
     private final SegmentPaths paths;
     private final BatchFile batches;
@@ -32,7 +32,7 @@ public final class Segment implements AutoCloseable {
     private long firstTimestamp = NO_TIMESTAMP;
     private boolean firstTimestampKnown;
 
-    private Segment(Disk disk, SegmentPaths paths, SegmentFiles files, int maxIndexBytes) {
+    private LogSegment(Disk disk, SegmentPaths paths, SegmentFiles files, int maxIndexBytes) {
         this.disk = disk;
         this.paths = paths;
         this.batches = new BatchFile(disk, paths.of(SegmentNames.LOG), files.logSize());
@@ -45,31 +45,31 @@ public final class Segment implements AutoCloseable {
     // ---- creation ----
 
     /// A new, empty segment.
-    public static Segment create(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
+    public static LogSegment create(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
         return create(disk, SegmentPaths.inUse(directory, baseOffset), maxIndexBytes, nowMs);
     }
 
     /// A new, empty segment that compaction fills while the segments it replaces are still in use. Files that a failed
     /// attempt has left are deleted first.
-    public static Segment cleaned(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
+    public static LogSegment cleaned(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
         var paths = new SegmentPaths(directory, baseOffset, SegmentNames.CLEANED);
         paths.delete(disk);
         return create(disk, paths, maxIndexBytes, nowMs);
     }
 
-    private static Segment create(Disk disk, SegmentPaths paths, int maxIndexBytes, long nowMs) {
-        var segment = new Segment(disk, paths, new SegmentFiles(paths.baseOffset(), 0, 0, 0, nowMs), maxIndexBytes);
+    private static LogSegment create(Disk disk, SegmentPaths paths, int maxIndexBytes, long nowMs) {
+        var segment = new LogSegment(disk, paths, new SegmentFiles(paths.baseOffset(), 0, 0, 0, nowMs), maxIndexBytes);
         segment.batches.create();
         return segment;
     }
 
     /// A segment on the disk. Index files that are missing or of an odd size are built anew at their first use.
-    public static Segment existing(Disk disk, Path directory, SegmentFiles files, int maxIndexBytes) {
-        return new Segment(disk, SegmentPaths.inUse(directory, files.baseOffset()), files, maxIndexBytes);
+    public static LogSegment existing(Disk disk, Path directory, SegmentFiles files, int maxIndexBytes) {
+        return new LogSegment(disk, SegmentPaths.inUse(directory, files.baseOffset()), files, maxIndexBytes);
     }
 
     /// A segment whose files are as its summary says. None of them is opened before its first use.
-    public static Segment closed(Disk disk, Path directory, SegmentSummary summary, int maxIndexBytes) {
+    public static LogSegment closed(Disk disk, Path directory, SegmentSummary summary, int maxIndexBytes) {
         var segment = existing(disk, directory, summary.files(), maxIndexBytes);
         segment.firstTimestamp = summary.firstTimestamp();
         segment.firstTimestampKnown = summary.firstTimestamp() != NO_TIMESTAMP;

@@ -4,13 +4,13 @@ import static io.highwater.broker.log.epoch.EpochEnd.UNDEFINED_EPOCH;
 
 import java.util.Arrays;
 
-/// The start offset of every leader epoch in the log. Pure: [EpochCheckpoint] knows the file.
+/// The start offset of every leader epoch in the log. Pure: [LeaderEpochCheckpointFile] knows the file.
 ///
 /// Epochs and start offsets both rise strictly. An epoch without records leaves no trace once the next one starts
 /// at the same offset. Epoch 0 is an epoch like any other.
 ///
 /// Thread-safety: none; owned by the log's shard. Source: KIP-101, KIP-279.
-public final class LeaderEpochs {
+public final class LeaderEpochCache {
     private int[] epochs = new int[4];
     private long[] startOffsets = new long[4];
     private int count;
@@ -91,8 +91,8 @@ public final class LeaderEpochs {
     }
 
     /// The epochs as they are now, for another thread.
-    public LeaderEpochs copy() {
-        var copy = new LeaderEpochs();
+    public LeaderEpochCache copy() {
+        var copy = new LeaderEpochCache();
         for (var i = 0; i < count; i++) {
             copy.add(epochs[i], startOffsets[i]);
         }

@@ -2,11 +2,11 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.log.cleanup.CleanedGroup;
 import io.highwater.broker.log.cleanup.SegmentSwap;
-import io.highwater.broker.log.epoch.LeaderEpochs;
-import io.highwater.broker.log.producer.Prehistory;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
+import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.recovery.RecoveredLog;
-import io.highwater.broker.log.segment.Segment;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.nio.file.Path;
@@ -20,11 +20,11 @@ import java.util.List;
 /// change.
 ///
 /// Thread-safety: none; owned by the log's shard.
-final class SegmentedLog {
+final class LocalLog {
     private final Disk disk;
     private final Path directory;
-    private final Segments segments;
-    private final LeaderEpochs epochs;
+    private final LogSegments segments;
+    private final LeaderEpochCache epochs;
     private final Durability durability;
     private final TailBatches tail = new TailBatches();
     private long cuts;
@@ -32,7 +32,7 @@ final class SegmentedLog {
     private long startOffset;
     private long nextOffset;
 
-    SegmentedLog(Disk disk, Path directory, LogConfig config, RecoveredLog recovered, Durability durability) {
+    LocalLog(Disk disk, Path directory, LogConfig config, RecoveredLog recovered, Durability durability) {
         this.disk = disk;
         this.directory = directory;
         this.config = config;
@@ -71,11 +71,11 @@ final class SegmentedLog {
         begin(segment);
     }
 
-    private Segment newSegment(long baseOffset, long nowMs) {
-        return Segment.create(disk, directory, baseOffset, config.segmentIndexBytes(), nowMs);
+    private LogSegment newSegment(long baseOffset, long nowMs) {
+        return LogSegment.create(disk, directory, baseOffset, config.segmentIndexBytes(), nowMs);
     }
 
-    private void begin(Segment segment) {
+    private void begin(LogSegment segment) {
         segments.add(segment);
         tail.clear();
         durability.namesChanged();
@@ -101,7 +101,7 @@ final class SegmentedLog {
 
     /// Drops everything; the next record gets `offset`.
     DeletionTask restartAt(long offset, long nowMs) {
-        deletePrehistory();
+        deleteAuxState();
         var files = new ArrayList<Path>();
         while (!segments.isEmpty()) {
             files.addAll(segments.removeLast().retire());
@@ -115,10 +115,10 @@ final class SegmentedLog {
     }
 
     /// Drops everything, and goes on behind records that are in the object store from `newStartOffset` on.
-    DeletionTask restartBehind(Prehistory prehistory, long newStartOffset, long nowMs) {
-        var deletion = restartAt(prehistory.offset(), nowMs);
+    DeletionTask restartBehind(RemoteLogAuxState auxState, long newStartOffset, long nowMs) {
+        var deletion = restartAt(auxState.offset(), nowMs);
         startOffset = newStartOffset;
-        prehistory.restore(epochs);
+        auxState.restore(epochs);
         epochs.truncateFromStart(startOffset);
         durability.epochsAreDue();
         return deletion;
@@ -155,10 +155,10 @@ final class SegmentedLog {
     }
 
     /// The first segment is about to go.
-    private void deletePrehistory() {
+    private void deleteAuxState() {
         var baseOffset = segments.first().baseOffset();
         if (baseOffset > 0) {
-            disk.delete(Prehistory.file(directory, baseOffset));
+            disk.delete(RemoteLogAuxState.file(directory, baseOffset));
         }
     }
 
@@ -166,7 +166,7 @@ final class SegmentedLog {
     DeletionTask dropOldest(int count) {
         var files = new ArrayList<Path>();
         for (var i = 0; i < count; i++) {
-            deletePrehistory();
+            deleteAuxState();
             files.addAll(segments.removeFirst().retire());
         }
         if (count > 0) {
@@ -200,11 +200,11 @@ final class SegmentedLog {
     }
 
     /// Only to be looked at: changes go through the methods above.
-    Segments segments() {
+    LogSegments segments() {
         return segments;
     }
 
-    LeaderEpochs epochs() {
+    LeaderEpochCache epochs() {
         return epochs;
     }
 

@@ -10,13 +10,13 @@ import java.util.Optional;
 /// A checksum for the text files that have none in Apache Kafka's formats. It is white space before the last line
 /// break, which Apache Kafka reads over: a space, then a space or a tab for each bit of the text's CRC-32C. So it is
 /// replaced together with its text, and a file that Apache Kafka has written is simply one without a seal.
-public final class Seal {
+public final class TextChecksum {
     private static final int BYTES = 1 + Integer.SIZE + 1;
 
     /// A seal is still recognised with so many bytes that are no white space.
     private static final int MAX_BLEMISHES = 4;
 
-    private Seal() {}
+    private TextChecksum() {}
 
     /// The bytes of a sealed file.
     ///

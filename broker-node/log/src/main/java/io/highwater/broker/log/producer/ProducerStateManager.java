@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// An unknown producer is accepted with any sequence number, because retention may have deleted its earlier batches. At
 /// most [#LIMIT] producers are remembered. Beyond that, those that were inactive longest are forgotten, as if they had
 /// expired. Thread-safety: none; owned by the log's shard. Source: KIP-98, KIP-360.
-public final class ProducerStates {
+public final class ProducerStateManager {
     /// Producer id of a batch without one.
     public static final long NO_PRODUCER_ID = -1;
 
@@ -38,7 +38,7 @@ public final class ProducerStates {
     }
 
     /// The batch that [SequenceCheck#DUPLICATE] speaks of.
-    public Optional<AppendedBatch> duplicateOf(long producerId, short epoch, int baseSequence, int lastSequence) {
+    public Optional<BatchMetadata> duplicateOf(long producerId, short epoch, int baseSequence, int lastSequence) {
         var state = producers.get(producerId);
         if (state == null) {
             return Optional.empty();
@@ -78,7 +78,7 @@ public final class ProducerStates {
     /// @param offset   offset of the marker
     /// @param activeMs as in [#dataAppended]
     /// @return the transaction that it ended; empty when the log has nothing of it
-    public Optional<EndedTransaction> markerAppended(
+    public Optional<CompletedTransaction> markerAppended(
             long producerId, short epoch, TransactionMarker marker, long offset, long activeMs) {
         if (producerId == NO_PRODUCER_ID) {
             return Optional.empty();
@@ -93,7 +93,8 @@ public final class ProducerStates {
             return Optional.empty();
         }
         var lastStableOffset = transactions.end(firstOffset, offset);
-        return Optional.of(new EndedTransaction(producerId, firstOffset, offset, lastStableOffset, marker.commits()));
+        return Optional.of(
+                new CompletedTransaction(producerId, firstOffset, offset, lastStableOffset, marker.commits()));
     }
 
     /// The timestamp of a marker that was just noted.
@@ -136,8 +137,8 @@ public final class ProducerStates {
     }
 
     /// The producers that [#write] has written down.
-    public static ProducerStates read(ByteBuf buffer) {
-        var all = new ProducerStates();
+    public static ProducerStateManager read(ByteBuf buffer) {
+        var all = new ProducerStateManager();
         for (var left = buffer.readInt(); left > 0; left--) {
             var state = all.state(buffer.readLong());
             state.read(buffer);
@@ -204,7 +205,7 @@ public final class ProducerStates {
     }
 
     /// Takes over what a walk through the end of the log has seen of the same producers.
-    void recall(ProducerStates seen) {
+    void recall(ProducerStateManager seen) {
         for (var known : producers.values()) {
             var walked = seen.producers.get(known.producerId());
             if (walked != null) {

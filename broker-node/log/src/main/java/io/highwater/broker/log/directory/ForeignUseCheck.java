@@ -2,7 +2,7 @@ package io.highwater.broker.log.directory;
 
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
-import io.highwater.broker.log.store.Seal;
+import io.highwater.broker.log.store.TextChecksum;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +13,14 @@ import java.util.OptionalLong;
 ///
 /// The file `.highwater_witness` names a journal whose broker has sealed the checkpoints. Apache Kafka rewrites them
 /// without a seal: every five seconds, and whenever it cuts a log.
-record JournalWitness(Disk disk, Path directory, List<OffsetCheckpoint> checkpoints) {
+record ForeignUseCheck(Disk disk, Path directory, List<OffsetCheckpointFile> checkpoints) {
     private static final String FILE_NAME = ".highwater_witness";
 
     /// Before the journal takes anything. Not forced: without the file a journal is restored.
     void begin(long salt) {
         try {
-            checkpoints.stream().filter(OffsetCheckpoint::isForeign).forEach(one -> one.write(one.read()));
-            disk.write(directory.resolve(FILE_NAME), Seal.of(Long.toString(salt)));
+            checkpoints.stream().filter(OffsetCheckpointFile::isForeign).forEach(one -> one.write(one.read()));
+            disk.write(directory.resolve(FILE_NAME), TextChecksum.of(Long.toString(salt)));
         } catch (DiskFullException _) {
             disk.delete(directory.resolve(FILE_NAME));
         }
@@ -32,8 +32,8 @@ record JournalWitness(Disk disk, Path directory, List<OffsetCheckpoint> checkpoi
         if (!disk.exists(file)) {
             return OptionalLong.empty();
         }
-        var salt = Seal.read(disk, file).map(String::strip).filter(text -> text.matches("-?\\d{1,19}"));
-        return salt.isPresent() && checkpoints.stream().anyMatch(OffsetCheckpoint::isForeign)
+        var salt = TextChecksum.read(disk, file).map(String::strip).filter(text -> text.matches("-?\\d{1,19}"));
+        return salt.isPresent() && checkpoints.stream().anyMatch(OffsetCheckpointFile::isForeign)
                 ? OptionalLong.of(new BigInteger(salt.get()).longValue())
                 : OptionalLong.empty();
     }

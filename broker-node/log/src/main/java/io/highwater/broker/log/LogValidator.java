@@ -19,31 +19,31 @@ import java.util.List;
 /// ```
 /// size → frame and checksum → header → every record → codec of the topic → size again
 /// ```
-public final class Intake {
+public final class LogValidator {
     /// Compressed records that grow beyond this are checked on another thread.
     private static final int CHEAP_DECOMPRESSED = 1024 * 1024;
     /// The decompressed records of one batch may have this many times `max.message.bytes`, or the default bound if
     /// that is more.
     private static final int GROWTH = 8;
 
-    private Intake() {}
+    private LogValidator() {}
 
     /// The result of a quick check.
-    public sealed interface Glance {
+    public sealed interface Precheck {
         /// The same result as that of [#admit].
-        record Known(BatchValidation validation) implements Glance {}
+        record Known(BatchValidation validation) implements Precheck {}
 
         /// The batch must be converted, or its decompression takes long: call [#admit] on another thread.
-        record Costly() implements Glance {}
+        record Costly() implements Precheck {}
     }
 
     /// Checks a batch if that takes no more than a few milliseconds, even for a hostile one.
-    public static Glance glance(ByteBuf produced, LogConfig config, long nowMs) {
+    public static Precheck precheck(ByteBuf produced, LogConfig config, long nowMs) {
         if (needsConversion(produced, config)) {
-            return new Glance.Costly();
+            return new Precheck.Costly();
         }
         var validation = check(produced, config, rules(config, nowMs).withMaxDecompressed(CHEAP_DECOMPRESSED));
-        return validation instanceof BatchValidation.TooLarge ? new Glance.Costly() : new Glance.Known(validation);
+        return validation instanceof BatchValidation.TooLarge ? new Precheck.Costly() : new Precheck.Known(validation);
     }
 
     /// Checks a batch, however long it takes. A valid batch may be in a new buffer: see [#release].

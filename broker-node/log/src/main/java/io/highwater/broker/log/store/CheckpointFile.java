@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Apache Kafka's form of a checkpoint: a line with the version 0, a line with the count, and a line for each entry.
-/// One with entries has a [Seal].
-public final class CheckpointText {
-    private CheckpointText() {}
+/// One with entries has a [TextChecksum].
+public final class CheckpointFile {
+    private CheckpointFile() {}
 
     /// @param entries each with its fields between spaces
     public static byte[] encode(List<String> entries) {
         return entries.isEmpty()
                 ? "0\n0\n".getBytes(UTF_8)
-                : Seal.of("0\n" + entries.size() + "\n" + String.join("\n", entries));
+                : TextChecksum.of("0\n" + entries.size() + "\n" + String.join("\n", entries));
     }
 
     /// The entries of a file; none when it is missing, or damaged, which is reported.
@@ -27,7 +27,7 @@ public final class CheckpointText {
         if (!disk.exists(file)) {
             return List.of();
         }
-        Optional<List<T>> entries = Seal.read(disk, file).flatMap(text -> decode(text, entry));
+        Optional<List<T>> entries = TextChecksum.read(disk, file).flatMap(text -> decode(text, entry));
         if (entries.isEmpty()) {
             disk.reportDamage(file, "it is not what was written, and is passed over; " + consequence);
         }

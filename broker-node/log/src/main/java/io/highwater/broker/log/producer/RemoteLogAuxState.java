@@ -1,6 +1,6 @@
 package io.highwater.broker.log.producer;
 
-import io.highwater.broker.log.epoch.LeaderEpochs;
+import io.highwater.broker.log.epoch.LeaderEpochCache;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.record.Crc32C;
@@ -18,8 +18,8 @@ import java.util.OptionalLong;
 /// tells recovery where the local log begins, whichever other changes a crash has undone.
 ///
 /// Format: u32 CRC-32C of the rest, i16 version, i64 offset, i32 count, for each epoch i32 epoch and i64 start
-/// offset, then [ProducerStates#write], then an optional i64 [#manifestRevision]. Thread-safety: immutable.
-public final class Prehistory {
+/// offset, then [ProducerStateManager#write], then an optional i64 [#manifestRevision]. Thread-safety: immutable.
+public final class RemoteLogAuxState {
     /// Ending of the file name.
     public static final String SUFFIX = ".prehistory";
 
@@ -31,14 +31,14 @@ public final class Prehistory {
 
     private final byte[] content;
 
-    private Prehistory(byte[] content) {
+    private RemoteLogAuxState(byte[] content) {
         this.content = content;
     }
 
     /// From what a log knows at its end.
     ///
     /// @param offset at most the last stable offset
-    public static Prehistory before(long offset, LeaderEpochs epochs, ProducerStates producers) {
+    public static RemoteLogAuxState before(long offset, LeaderEpochCache epochs, ProducerStateManager producers) {
         var earlier = epochs.copy();
         earlier.truncateFromEnd(offset);
         var buffer = Unpooled.buffer()
@@ -54,35 +54,35 @@ public final class Prehistory {
     }
 
     /// With a [#manifestRevision].
-    public Prehistory inManifest(long revision) {
+    public RemoteLogAuxState inManifest(long revision) {
         return sealed(Unpooled.buffer()
                 .writeBytes(content, 0, afterProducers().readerIndex())
                 .writeLong(revision));
     }
 
     /// With nothing but the epochs.
-    public Prehistory withoutProducers() {
-        var epochs = new LeaderEpochs();
+    public RemoteLogAuxState withoutProducers() {
+        var epochs = new LeaderEpochCache();
         restore(epochs);
-        return before(offset(), epochs, new ProducerStates());
+        return before(offset(), epochs, new ProducerStateManager());
     }
 
-    private static Prehistory sealed(ByteBuf buffer) {
-        return new Prehistory(ByteBufUtil.getBytes(buffer.setInt(0, checksum(buffer))));
+    private static RemoteLogAuxState sealed(ByteBuf buffer) {
+        return new RemoteLogAuxState(ByteBufUtil.getBytes(buffer.setInt(0, checksum(buffer))));
     }
 
     /// Empty when the bytes are not those of [#toBytes].
-    public static Optional<Prehistory> of(byte[] content) {
+    public static Optional<RemoteLogAuxState> of(byte[] content) {
         var buffer = Unpooled.wrappedBuffer(content);
         return content.length > COUNT_POSITION
                         && buffer.getInt(0) == checksum(buffer)
                         && buffer.getShort(VERSION_POSITION) == VERSION
-                ? Optional.of(new Prehistory(content.clone()))
+                ? Optional.of(new RemoteLogAuxState(content.clone()))
                 : Optional.empty();
     }
 
     /// Empty when there is no such file, or it is damaged, which is reported.
-    public static Optional<Prehistory> read(Disk disk, Path directory, long offset) {
+    public static Optional<RemoteLogAuxState> read(Disk disk, Path directory, long offset) {
         var file = file(directory, offset);
         if (offset == 0 || !disk.exists(file)) {
             return Optional.empty();
@@ -114,7 +114,7 @@ public final class Prehistory {
     }
 
     /// Replaces what `epochs` says about the records before the offset.
-    public void restore(LeaderEpochs epochs) {
+    public void restore(LeaderEpochCache epochs) {
         var own = epochs.copy();
         epochs.clear();
         var buffer = Unpooled.wrappedBuffer(content).skipBytes(COUNT_POSITION);
@@ -129,8 +129,8 @@ public final class Prehistory {
     }
 
     /// A new copy each time.
-    public ProducerStates producers() {
-        return ProducerStates.read(afterEpochs());
+    public ProducerStateManager producers() {
+        return ProducerStateManager.read(afterEpochs());
     }
 
     /// The revision of the store's manifest that had the records when they left the disk.
@@ -141,7 +141,7 @@ public final class Prehistory {
 
     private ByteBuf afterProducers() {
         var buffer = afterEpochs();
-        ProducerStates.read(buffer);
+        ProducerStateManager.read(buffer);
         return buffer;
     }
 

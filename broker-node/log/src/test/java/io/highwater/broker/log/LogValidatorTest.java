@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class IntakeTest {
+class LogValidatorTest {
     private final LogFixture fixture = new LogFixture();
 
     @ParameterizedTest
@@ -118,11 +118,12 @@ class IntakeTest {
                 .build(Batches.ALLOCATOR);
         fixture.with("compression.type", "zstd");
 
-        assertThat(Intake.glance(batch(Compression.LZ4, 1_000), config, 1_000)).isInstanceOf(Intake.Glance.Known.class);
-        assertThat(Intake.glance(bomb, config, 1_000)).isInstanceOf(Intake.Glance.Costly.class);
-        assertThat(Intake.glance(batch(Compression.LZ4, 1_000), LogConfig.of(fixture.settings), 1_000))
-                .isInstanceOf(Intake.Glance.Costly.class);
-        assertThat(Intake.admit(bomb, config, 1_000)).isInstanceOf(BatchValidation.Valid.class);
+        assertThat(LogValidator.precheck(batch(Compression.LZ4, 1_000), config, 1_000))
+                .isInstanceOf(LogValidator.Precheck.Known.class);
+        assertThat(LogValidator.precheck(bomb, config, 1_000)).isInstanceOf(LogValidator.Precheck.Costly.class);
+        assertThat(LogValidator.precheck(batch(Compression.LZ4, 1_000), LogConfig.of(fixture.settings), 1_000))
+                .isInstanceOf(LogValidator.Precheck.Costly.class);
+        assertThat(LogValidator.admit(bomb, config, 1_000)).isInstanceOf(BatchValidation.Valid.class);
     }
 
     private static AppendResult append(PartitionLog log, RecordBatchBuilder batch) {

@@ -8,11 +8,11 @@ import java.util.OptionalInt;
 /// The segments of a log by base offset; never empty once the log is open, and the last one is the active one.
 ///
 /// Thread-safety: none; owned by the log's shard.
-public final class Segments {
-    private final List<Segment> segments = new ArrayList<>();
+public final class LogSegments {
+    private final List<LogSegment> segments = new ArrayList<>();
 
     /// Adds a segment behind all others.
-    public void add(Segment segment) {
+    public void add(LogSegment segment) {
         if (!segments.isEmpty() && segment.baseOffset() <= active().baseOffset()) {
             throw new IllegalStateException(
                     "segment %s cannot follow segment %s".formatted(segment.baseOffset(), active().baseOffset()));
@@ -50,17 +50,17 @@ public final class Segments {
     }
 
     /// The one that takes appends.
-    public Segment active() {
+    public LogSegment active() {
         return segments.getLast();
     }
 
     /// The oldest one.
-    public Segment first() {
+    public LogSegment first() {
         return segments.getFirst();
     }
 
     /// The segment in slot `i`, oldest first.
-    public Segment get(int i) {
+    public LogSegment get(int i) {
         return segments.get(i);
     }
 
@@ -85,24 +85,24 @@ public final class Segments {
     }
 
     /// Takes the oldest one out.
-    public Segment removeFirst() {
+    public LogSegment removeFirst() {
         return segments.removeFirst();
     }
 
     /// Takes the newest one out.
-    public Segment removeLast() {
+    public LogSegment removeLast() {
         return segments.removeLast();
     }
 
     /// Puts one segment in the place of `replaced`, which follow each other.
-    public void replace(List<Segment> replaced, Segment replacement) {
+    public void replace(List<LogSegment> replaced, LogSegment replacement) {
         var slot = segments.indexOf(replaced.getFirst());
         segments.subList(slot, slot + replaced.size()).clear();
         segments.add(slot, replacement);
     }
 
     /// Whether all of these are still here.
-    public boolean contain(List<Segment> wanted) {
+    public boolean contain(List<LogSegment> wanted) {
         return segments.containsAll(wanted);
     }
 
@@ -120,5 +120,5 @@ public final class Segments {
     /// A batch in one of the segments.
     ///
     /// @param slot number of the segment, oldest first
-    public record Location(Segment segment, int slot, BatchPosition batch) {}
+    public record Location(LogSegment segment, int slot, BatchPosition batch) {}
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LeaderEpochsTest {
+class LeaderEpochCacheTest {
     private static final Path DIRECTORY = Path.of("/data/orders-0");
 
-    private final LeaderEpochs epochs = new LeaderEpochs();
+    private final LeaderEpochCache epochs = new LeaderEpochCache();
 
     @Test
     void nothingIsKnownOfAnEmptyLog() {
@@ -116,7 +116,8 @@ class LeaderEpochsTest {
         epochs.assign(0, 0);
         epochs.assign(7, 1_000);
 
-        assertThat(new String(EpochCheckpoint.encode(epochs), US_ASCII)).matches("0\n2\n0 0\n7 1000[ \t]{33}\n");
+        assertThat(new String(LeaderEpochCheckpointFile.encode(epochs), US_ASCII))
+                .matches("0\n2\n0 0\n7 1000[ \t]{33}\n");
     }
 
     @Test
@@ -124,9 +125,11 @@ class LeaderEpochsTest {
         var disk = new SimulatedDisk();
         disk.createDirectories(DIRECTORY);
         for (var text : new String[] {"", "0\n2\n0 0\n", "1\n0\n", "0\nx\n", "0\n1\nabc\n", "0\n1\n5\n"}) {
-            disk.write(DIRECTORY.resolve(EpochCheckpoint.FILE_NAME), text.getBytes(US_ASCII));
+            disk.write(DIRECTORY.resolve(LeaderEpochCheckpointFile.FILE_NAME), text.getBytes(US_ASCII));
 
-            assertThat(EpochCheckpoint.read(disk, DIRECTORY).count()).as(text).isZero();
+            assertThat(LeaderEpochCheckpointFile.read(disk, DIRECTORY).count())
+                    .as(text)
+                    .isZero();
         }
     }
 

@@ -5,4 +5,4 @@ package io.highwater.broker.log.producer;
 /// @param baseOffset offset of its first record
 /// @param lastOffset offset of its last record
 /// @param timestampMs its largest timestamp
-public record AppendedBatch(long baseOffset, long lastOffset, long timestampMs) {}
+public record BatchMetadata(long baseOffset, long lastOffset, long timestampMs) {}

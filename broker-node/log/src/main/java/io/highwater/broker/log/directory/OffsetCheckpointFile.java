@@ -1,8 +1,8 @@
 package io.highwater.broker.log.directory;
 
-import io.highwater.broker.log.store.CheckpointText;
+import io.highwater.broker.log.store.CheckpointFile;
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.log.store.Seal;
+import io.highwater.broker.log.store.TextChecksum;
 import io.highwater.broker.protocol.TopicPartition;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A file that holds one offset for each of many partitions: a [CheckpointText] with a line `topic partition offset`
+/// A file that holds one offset for each of many partitions: a [CheckpointFile] with a line `topic partition offset`
 /// each. Always replaced as a whole.
 ///
 /// Thread-safety: any thread may read and write; one instance per file.
-public final class OffsetCheckpoint {
+public final class OffsetCheckpointFile {
     private final Disk disk;
     private final Path file;
     /// What the file holds, once it was read or written.
     private @Nullable Map<TopicPartition, Long> content;
 
-    OffsetCheckpoint(Disk disk, Path file) {
+    OffsetCheckpointFile(Disk disk, Path file) {
         this.disk = disk;
         this.file = file;
     }
@@ -32,7 +32,7 @@ public final class OffsetCheckpoint {
         var lines = new ArrayList<String>(offsets.size());
         offsets.forEach(
                 (partition, offset) -> lines.add(partition.topic() + " " + partition.partition() + " " + offset));
-        disk.replace(file, CheckpointText.encode(lines));
+        disk.replace(file, CheckpointFile.encode(lines));
         content = Map.copyOf(offsets);
     }
 
@@ -75,13 +75,13 @@ public final class OffsetCheckpoint {
             return false;
         }
         var bytes = disk.readAll(file);
-        return bytes.length > CheckpointText.encode(List.of()).length && !Seal.isOn(bytes);
+        return bytes.length > CheckpointFile.encode(List.of()).length && !TextChecksum.isOn(bytes);
     }
 
     /// The offsets in the file; none when it is missing or damaged.
     synchronized Map<TopicPartition, Long> read() {
         var found = new HashMap<TopicPartition, Long>();
-        CheckpointText.read(
+        CheckpointFile.read(
                         disk,
                         file,
                         fields -> Map.entry(

@@ -11,7 +11,7 @@ package io.highwater.broker.log.cleanup;
 /// @param keptWhole        always 0: no batch is too large
 /// @param sizeBefore       bytes of the segments before
 /// @param sizeAfter        bytes of the segments that took their place
-public record CompactionStats(
+public record CleanerStats(
         long firstDirtyOffset,
         long endOffset,
         long keys,

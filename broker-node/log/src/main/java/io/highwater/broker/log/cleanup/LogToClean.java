@@ -1,7 +1,7 @@
 package io.highwater.broker.log.cleanup;
 
-import io.highwater.broker.log.segment.Segment;
-import io.highwater.broker.log.segment.Segments;
+import io.highwater.broker.log.segment.LogSegment;
+import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.protocol.record.RecordBatch;
 
 /// How much of a log waits for compaction.
@@ -15,13 +15,13 @@ import io.highwater.broker.protocol.record.RecordBatch;
 /// @param cleanBytes       size of the segments before the first dirty one
 /// @param dirtyBytes       size of the segments between
 /// @param overdueMs        by how much the oldest dirty record exceeds `max.compaction.lag.ms`; 0 if it does not
-public record Dirtiness(long firstDirtyOffset, long end, long cleanBytes, long dirtyBytes, long overdueMs) {
+public record LogToClean(long firstDirtyOffset, long end, long cleanBytes, long dirtyBytes, long overdueMs) {
     /// Looks at a log.
     ///
     /// @param cleanedUpTo where the last compaction ended, as far as that is known
     /// @param stableEnd   compaction must stop here: at the last stable offset, or where the durable part ends
-    public static Dirtiness of(
-            Segments segments,
+    public static LogToClean of(
+            LogSegments segments,
             long logStartOffset,
             long cleanedUpTo,
             long stableEnd,
@@ -49,14 +49,14 @@ public record Dirtiness(long firstDirtyOffset, long end, long cleanBytes, long d
             oldestMs = older(oldestMs, segment);
         }
         var overdue = oldestMs == RecordBatch.NO_TIMESTAMP ? 0 : nowMs - oldestMs - config.maxLagMs();
-        return new Dirtiness(first, end, clean, dirty, Math.max(0, overdue));
+        return new LogToClean(first, end, clean, dirty, Math.max(0, overdue));
     }
 
-    private static boolean isTooYoung(Segment segment, CompactionConfig config, long nowMs) {
+    private static boolean isTooYoung(LogSegment segment, CompactionConfig config, long nowMs) {
         return config.minLagMs() > 0 && segment.maxTimestamp() > nowMs - config.minLagMs();
     }
 
-    private static long older(long oldestMs, Segment segment) {
+    private static long older(long oldestMs, LogSegment segment) {
         var first = segment.firstTimestamp();
         return first == RecordBatch.NO_TIMESTAMP || (oldestMs != RecordBatch.NO_TIMESTAMP && oldestMs < first)
                 ? oldestMs

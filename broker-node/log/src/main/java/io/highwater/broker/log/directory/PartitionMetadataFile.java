@@ -8,12 +8,12 @@ import java.nio.file.Path;
 
 /// The file `partition.metadata` in a partition's directory: the id of its topic, so that a topic that was deleted
 /// and created anew under the same name is not mistaken for the old one.
-final class PartitionMetadata {
+final class PartitionMetadataFile {
     static final String FILE_NAME = "partition.metadata";
 
     private static final String TOPIC_ID = "topic_id: ";
 
-    private PartitionMetadata() {}
+    private PartitionMetadataFile() {}
 
     /// Not forced: a torn file counts as none, and the partition is then opened for any topic id. Nothing may
     /// follow the id, not even a seal: a torn file could then hold a whole id that is wrong.

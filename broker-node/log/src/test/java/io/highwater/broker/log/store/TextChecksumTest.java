@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SealTest {
+class TextChecksumTest {
     private static final Path FILE = Path.of("/checkpoint");
 
     private final SimulatedDisk files = new SimulatedDisk();
@@ -23,7 +23,7 @@ class SealTest {
     @Test
     void everyFlippedBitOfACheckpointIsReportedAndChangesNoEntry() {
         var entries = List.of("orders 0 1234", "payments 12 7");
-        var whole = CheckpointText.encode(entries);
+        var whole = CheckpointFile.encode(entries);
         for (var bit = 0; bit < whole.length * 8; bit++) {
             var flipped = whole.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -36,7 +36,7 @@ class SealTest {
 
     @Test
     void aCheckpointWithMoreDamageIsPassedOver() {
-        var bytes = CheckpointText.encode(List.of("orders 0 1234"));
+        var bytes = CheckpointFile.encode(List.of("orders 0 1234"));
         bytes[13] = '8';
 
         assertThat(read(bytes)).isEmpty();
@@ -52,6 +52,6 @@ class SealTest {
 
     private List<String> read(byte[] content) {
         files.write(FILE, content);
-        return CheckpointText.read(disk, FILE, fields -> String.join(" ", fields), "so it goes");
+        return CheckpointFile.read(disk, FILE, fields -> String.join(" ", fields), "so it goes");
     }
 }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class ProducerStatesTest {
-    private final ProducerStates producers = new ProducerStates();
+class ProducerStateManagerTest {
+    private final ProducerStateManager producers = new ProducerStateManager();
 
     private void append(int epoch, int baseSequence, int lastSequence, long lastOffset) {
         var delta = (int) ((long) lastSequence - baseSequence & Integer.MAX_VALUE);
@@ -41,7 +41,7 @@ class ProducerStatesTest {
         assertThat(check(0, 0, 0)).isEqualTo(SequenceCheck.OUT_OF_ORDER);
         for (var i = 1; i < 6; i++) {
             assertThat(check(0, i, i)).isEqualTo(SequenceCheck.DUPLICATE);
-            assertThat(producers.duplicateOf(7, (short) 0, i, i)).contains(new AppendedBatch(10 + i, 10 + i, 110 + i));
+            assertThat(producers.duplicateOf(7, (short) 0, i, i)).contains(new BatchMetadata(10 + i, 10 + i, 110 + i));
         }
     }
 
@@ -139,28 +139,29 @@ class ProducerStatesTest {
     @Test
     @Tag("full")
     void aFullHouseSendsAwayWhoWasSilentLongest() {
-        for (var id = 0; id < ProducerStates.LIMIT; id++) {
+        for (var id = 0; id < ProducerStateManager.LIMIT; id++) {
             producers.dataAppended(id, (short) 0, 0, id, 0, id, id == 0, 1_000 + id);
         }
 
-        producers.dataAppended(ProducerStates.LIMIT, (short) 0, 0, 5, 0, 5, false, 900_000);
+        producers.dataAppended(ProducerStateManager.LIMIT, (short) 0, 0, 5, 0, 5, false, 900_000);
 
-        assertThat(producers.count()).isLessThanOrEqualTo(ProducerStates.LIMIT);
+        assertThat(producers.count()).isLessThanOrEqualTo(ProducerStateManager.LIMIT);
         assertThat(producers.check(1, (short) 0, 0, 0)).isEqualTo(SequenceCheck.NEXT);
-        assertThat(producers.check(ProducerStates.LIMIT - 1, (short) 0, 0, 0)).isEqualTo(SequenceCheck.DUPLICATE);
-        assertThat(producers.check(ProducerStates.LIMIT, (short) 0, 0, 0)).isEqualTo(SequenceCheck.DUPLICATE);
+        assertThat(producers.check(ProducerStateManager.LIMIT - 1, (short) 0, 0, 0))
+                .isEqualTo(SequenceCheck.DUPLICATE);
+        assertThat(producers.check(ProducerStateManager.LIMIT, (short) 0, 0, 0)).isEqualTo(SequenceCheck.DUPLICATE);
     }
 
     @Test
     @Tag("full")
     void aFullHouseSendsNobodyAwayWhoHasAnOpenTransaction() {
-        for (var id = 0; id < ProducerStates.LIMIT; id++) {
+        for (var id = 0; id < ProducerStateManager.LIMIT; id++) {
             producers.dataAppended(id, (short) 0, 0, id, 0, id, id % 2 == 0, 1_000 + id);
         }
 
-        producers.dataAppended(ProducerStates.LIMIT, (short) 0, 0, 5, 0, 5, false, 900_000);
+        producers.dataAppended(ProducerStateManager.LIMIT, (short) 0, 0, 5, 0, 5, false, 900_000);
 
-        for (var id = 0; id < ProducerStates.LIMIT; id += 2) {
+        for (var id = 0; id < ProducerStateManager.LIMIT; id += 2) {
             assertThat(producers.check(id, (short) 0, 0, 0))
                     .as("producer %s", id)
                     .isEqualTo(SequenceCheck.DUPLICATE);
