@@ -17,15 +17,15 @@ import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.metrics.StatusPage;
 import io.highwater.broker.server.net.BindFault;
-import io.highwater.broker.server.net.ColdReads;
-import io.highwater.broker.server.net.Listeners;
+import io.highwater.broker.server.net.PageCachePrefetcher;
 import io.highwater.broker.server.net.PeerConnections;
+import io.highwater.broker.server.net.SocketServer;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.shard.BackgroundThreads;
 import io.highwater.broker.server.runtime.shard.EventLoops;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.wiring.NodeSecurity;
 import io.highwater.broker.server.wiring.StoreSettings;
@@ -175,13 +175,14 @@ public final class Broker implements AutoCloseable {
                 loops, "node-" + config.get(Settings.NODE_ID), maxAnswerBytes(config), security::credentialsFor));
         Optional<ObjectStore> store =
                 new StoreSettings(config, System.getenv()).open().map(this::keep);
-        var world = new BrokerNode.World(loops.shards(), background, disk, peers, new SecureRandom(), store);
-        BrokerNode node = keep(BrokerNode.open(config, world, registry, security));
+        var environment =
+                new BrokerNode.Environment(loops.shards(), background, disk, peers, new SecureRandom(), store);
+        BrokerNode node = keep(BrokerNode.open(config, environment, registry, security));
         clusterId = node.storage().directories().clusterId();
-        var listeners = keep(new Listeners(
+        var listeners = keep(new SocketServer(
                 config,
                 loops,
-                () -> new ColdReads(interceptor.apply(node.dispatcher()), background),
+                () -> new PageCachePrefetcher(interceptor.apply(node.dispatcher()), background),
                 new NetworkMetrics(registry),
                 node.connectionRates(),
                 node.parts().limits(),
@@ -213,13 +214,13 @@ public final class Broker implements AutoCloseable {
         return part;
     }
 
-    private void bind(Listeners listeners, NodeSecurity security) {
+    private void bind(SocketServer listeners, NodeSecurity security) {
         var all = new ArrayList<Endpoint>();
         config.listeners()
-                .forEach(endpoint -> all.add(listeners.bind(endpoint, security.entrance(endpoint.listener()))));
+                .forEach(endpoint -> all.add(listeners.bind(endpoint, security.listenerSecurity(endpoint.listener()))));
         advertised = all.stream().map(this::advertised).toList();
         config.controllerListeners()
-                .forEach(endpoint -> all.add(listeners.bind(endpoint, security.entrance(endpoint.listener()))));
+                .forEach(endpoint -> all.add(listeners.bind(endpoint, security.listenerSecurity(endpoint.listener()))));
         bound = List.copyOf(all);
     }
 
@@ -274,7 +275,7 @@ public final class Broker implements AutoCloseable {
         failure.complete(reason);
     }
 
-    private void showStatus(Node node, Storage storage, Listeners listeners, Quorum quorum) {
+    private void showStatus(Node node, LogManager storage, SocketServer listeners, Quorum quorum) {
         int port = config.get(Settings.HTTP_PORT);
         if (port < 0) {
             return;

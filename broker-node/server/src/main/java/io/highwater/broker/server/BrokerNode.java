@@ -9,11 +9,11 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.api.ApiVersionsHandler;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.EnvelopeHandler;
-import io.highwater.broker.server.api.Forwarding;
+import io.highwater.broker.server.api.ForwardingManager;
 import io.highwater.broker.server.api.Handlers;
 import io.highwater.broker.server.api.ListenerRoles;
 import io.highwater.broker.server.api.RequestDispatcher;
-import io.highwater.broker.server.api.security.GuardedHandler;
+import io.highwater.broker.server.api.security.AuthorizingHandler;
 import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.gauges.QuorumGauges;
@@ -32,42 +32,42 @@ import io.highwater.broker.server.metrics.TopicMetrics;
 import io.highwater.broker.server.metrics.TransactionMetrics;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.RunningNode;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.cluster.LiveSettings;
-import io.highwater.broker.server.runtime.controller.ControllerDuties;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
+import io.highwater.broker.server.runtime.controller.AutoTopicCreationManager;
+import io.highwater.broker.server.runtime.controller.BrokerLifecycleManager;
 import io.highwater.broker.server.runtime.controller.LostReplicas;
-import io.highwater.broker.server.runtime.controller.Membership;
-import io.highwater.broker.server.runtime.controller.MetadataRoom;
-import io.highwater.broker.server.runtime.controller.ProducerIds;
+import io.highwater.broker.server.runtime.controller.MetadataLimits;
+import io.highwater.broker.server.runtime.controller.ProducerIdManager;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.controller.ReplicaDecisions;
-import io.highwater.broker.server.runtime.controller.TopicCreation;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.local.DirectoryMoves;
-import io.highwater.broker.server.runtime.local.LocalPartitions;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.local.PartitionCloser;
+import io.highwater.broker.server.runtime.local.ReplicaAlterLogDirsManager;
+import io.highwater.broker.server.runtime.local.ReplicaManager;
+import io.highwater.broker.server.runtime.maintenance.LogMaintenance;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.peer.Peers;
 import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.runtime.quota.ConnectionRates;
-import io.highwater.broker.server.runtime.replication.AlterPartitions;
-import io.highwater.broker.server.runtime.replication.ReplicaFetchers;
+import io.highwater.broker.server.runtime.replication.AlterPartitionManager;
+import io.highwater.broker.server.runtime.replication.ReplicaFetcherManager;
 import io.highwater.broker.server.runtime.replication.ReplicaLagCheck;
 import io.highwater.broker.server.runtime.replication.ReplicationSetup;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shards;
 import io.highwater.broker.server.runtime.share.ShareGroups;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import io.highwater.broker.server.runtime.storage.ReportingDisk;
-import io.highwater.broker.server.runtime.storage.Storage;
-import io.highwater.broker.server.runtime.tier.TieredStorage;
-import io.highwater.broker.server.runtime.transaction.Enlistments;
-import io.highwater.broker.server.runtime.transaction.Markers;
-import io.highwater.broker.server.runtime.transaction.Transactions;
-import io.highwater.broker.server.runtime.upkeep.Upkeep;
+import io.highwater.broker.server.runtime.tier.RemoteLogManager;
+import io.highwater.broker.server.runtime.transaction.AddPartitionsToTxnManager;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
+import io.highwater.broker.server.runtime.transaction.TransactionMarkerChannel;
 import io.highwater.broker.server.security.Authorizer;
 import io.highwater.broker.server.security.sasl.TokenSecret;
 import io.highwater.broker.server.store.ObjectStore;
@@ -101,20 +101,20 @@ public final class BrokerNode implements AutoCloseable {
 
     private final BrokerConfig config;
     private final NodeSettings settings;
-    private final World world;
+    private final Environment environment;
     private final NodeSecurity security;
     private final MetricRegistry registry;
     private final int nodeId;
-    private final Storage storage;
+    private final LogManager storage;
     private final Node node;
     private final ConfigDescriptions configs;
-    private final LiveSettings live;
+    private final DynamicBrokerConfig live;
     private final LogMetrics logMetrics;
     private final QuotaMetrics quotaMetrics;
-    private Optional<Membership> membership = Optional.empty();
+    private Optional<BrokerLifecycleManager> membership = Optional.empty();
     private Optional<Quorum> quorum = Optional.empty();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
-    private final Upkeep upkeep;
+    private final LogMaintenance logMaintenance;
     private final ServiceGate gate = new ServiceGate();
     /// What has been started, the newest first; closed in this order.
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -124,7 +124,7 @@ public final class BrokerNode implements AutoCloseable {
     /// @param shards     the threads, with the time
     /// @param background where it may block
     /// @param store      for tiered storage
-    public record World(
+    public record Environment(
             Shards shards,
             Background background,
             Disk disk,
@@ -132,77 +132,85 @@ public final class BrokerNode implements AutoCloseable {
             SecureRandom random,
             Optional<ObjectStore> store) {
         /// Without an object store.
-        public World(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {
+        public Environment(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {
             this(shards, background, disk, peers, random, Optional.empty());
         }
     }
 
     private BrokerNode(
-            BrokerConfig config, World world, MetricRegistry registry, Storage storage, NodeSecurity security) {
+            BrokerConfig config,
+            Environment environment,
+            MetricRegistry registry,
+            LogManager storage,
+            NodeSecurity security) {
         this.security = security;
         this.config = config;
         this.settings = new NodeSettings(config);
-        this.world = world;
+        this.environment = environment;
         this.registry = registry;
         this.storage = storage;
         this.nodeId = config.get(Settings.NODE_ID);
-        Shards shards = world.shards();
+        Shards shards = environment.shards();
         this.quotaMetrics = new QuotaMetrics(registry);
-        var metadata = new ClusterMetadata(config.interBrokerListener());
+        var metadata = new MetadataCache(config.interBrokerListener());
         this.configs = new ConfigDescriptions(nodeId, config.written());
-        this.live = new LiveSettings(metadata, configs);
+        this.live = new DynamicBrokerConfig(metadata, configs);
         Limits limits = settings.limits(registry);
         this.node = new Node(
                 shards,
                 metadata,
                 new Partitions(shards, (int) limits.capacity(Limit.PRODUCERS), limits.usage(Limit.PRODUCERS)),
-                new Groups(
+                new GroupCoordinatorService(
                         shards,
-                        world.background(),
+                        environment.background(),
                         metadata,
                         settings.groups(),
                         settings.consumerGroups(metadata, live),
                         limits.budget(Limit.GROUPS),
-                        world.random()),
-                new ClientQuotas(metadata, shards, settings.quotas(), quotaMetrics, limits),
+                        environment.random()),
+                new ClientQuotaManager(metadata, shards, settings.quotas(), quotaMetrics, limits),
                 new TopicMetrics(registry, topic -> metadata.partitionCount(topic) > 0),
                 config.get(Settings.FETCH_MAX_BYTES),
                 limits);
         this.logMetrics = new LogMetrics(registry);
-        this.upkeep = new Upkeep(
+        this.logMaintenance = new LogMaintenance(
                 nodeId,
                 settings.upkeep(live),
                 shards,
-                world.background(),
+                environment.background(),
                 node.partitions(),
                 storage,
                 metadata,
-                world.peers(),
+                environment.peers(),
                 logMetrics,
                 new CompactionMetrics(registry),
-                world.random());
+                environment.random());
         storage.directories().cordon(() -> live.get(Settings.CORDONED_LOG_DIRS));
         storage.directories().ended().thenAccept(ended::complete);
     }
 
     /// Locks and reads the log directories.
-    public static BrokerNode open(BrokerConfig config, World world, MetricRegistry registry) {
-        return open(config, world, registry, new NodeSecurity(config, world.disk()));
+    public static BrokerNode open(BrokerConfig config, Environment environment, MetricRegistry registry) {
+        return open(config, environment, registry, new NodeSecurity(config, environment.disk()));
     }
 
     /// @param security shared with the sockets; the caller closes it
-    static BrokerNode open(BrokerConfig config, World world, MetricRegistry registry, NodeSecurity security) {
-        Storage storage = Storage.open(
-                new ReportingDisk(world.disk(), registry),
+    static BrokerNode open(
+            BrokerConfig config, Environment environment, MetricRegistry registry, NodeSecurity security) {
+        LogManager storage = LogManager.open(
+                new ReportingDisk(environment.disk(), registry),
                 new JournalSettings(
-                        config.get(Settings.JOURNAL_BYTES), world.random().nextLong(), world.background()::inParallel),
+                        config.get(Settings.JOURNAL_BYTES),
+                        environment.random().nextLong(),
+                        environment.background()::inParallel),
                 config.logDirs(),
                 config.metadataLogDir(),
                 config.get(Settings.NODE_ID),
                 config.get(Settings.CLUSTER_ID),
-                new ClusterBootstrap(config, world.shards(), world.peers(), world.random())::newClusterId,
-                world.random());
-        var node = new BrokerNode(config, world, registry, storage, security);
+                new ClusterBootstrap(config, environment.shards(), environment.peers(), environment.random())
+                        ::newClusterId,
+                environment.random());
+        var node = new BrokerNode(config, environment, registry, storage, security);
         node.started.push(storage);
         return node;
     }
@@ -217,7 +225,7 @@ public final class BrokerNode implements AutoCloseable {
         return node;
     }
 
-    public Storage storage() {
+    public LogManager storage() {
         return storage;
     }
 
@@ -225,10 +233,10 @@ public final class BrokerNode implements AutoCloseable {
     ConnectionRates connectionRates() {
         return new ConnectionRates(
                 node.metadata(),
-                world.background(),
+                environment.background(),
                 settings.quotas(),
                 quotaMetrics,
-                ClientQuotas.meterBudget(node.limits(), node.shards()));
+                ClientQuotaManager.meterBudget(node.limits(), node.shards()));
     }
 
     /// This node's part in the quorum; only after [#start].
@@ -247,43 +255,43 @@ public final class BrokerNode implements AutoCloseable {
     /// @param controllers where other nodes reach the controller of this one
     /// @param open        lets others reach the node: a node of a cluster needs them before it is in service itself
     public void start(List<Registration.Address> addresses, List<Registration.Address> controllers, Runnable open) {
-        var bootstrap = new ClusterBootstrap(config, world.shards(), world.peers(), world.random());
-        var controller = new Controller(settings.controller(), security.firstUsers(), world.random());
-        var registration = new Registration(controller, nodeId, rack(), storage, addresses, world.random());
-        ControllerHost host = ControllerHost.open(
+        var bootstrap = new ClusterBootstrap(config, environment.shards(), environment.peers(), environment.random());
+        var controller = new Controller(settings.controller(), security.firstUsers(), environment.random());
+        var registration = new Registration(controller, nodeId, rack(), storage, addresses, environment.random());
+        QuorumController host = QuorumController.open(
                 node.shards().first(),
-                world.background(),
+                environment.background(),
                 storage,
                 node.metadata(),
-                world.peers(),
+                environment.peers(),
                 settings.quorum(
                         () -> bootstrap.voters(
                                 controllers, storage.directories().metadataId()),
                         controllers),
-                world.random());
+                environment.random());
         storage.begin();
-        var room = new MetadataRoom(node.limits());
+        var room = new MetadataLimits(node.limits());
         host.limit(room);
         node.limits().beforeReading(() -> room.show(node.metadata().image()));
         AutoCloseable metadataLog = host::letGo;
         started.push(metadataLog);
         security.follow(node.metadata());
         host.ended().thenAccept(error -> ended.complete(String.valueOf(error.getMessage())));
-        var duties = new ControllerDuties(nodeId, node.shards().first(), host, controller);
-        var member = new Membership(
+        var controllerTasks = new ActiveControllerTasks(nodeId, node.shards().first(), host, controller);
+        var member = new BrokerLifecycleManager(
                 node.shards().first(),
                 host,
                 node.metadata(),
-                duties,
+                controllerTasks,
                 registration.request(),
                 settings.membership(),
                 storage.directories()::cordonedIds);
         membership = Optional.of(member);
         quorum = Optional.of(host.quorum());
         var decisions = new ReplicaDecisions(host, controller);
-        var producerIds = new ProducerIds(node.shards().first(), host, controller, nodeId, member::brokerEpoch);
-        Transactions transactions = transactions(producerIds);
-        var creation = new TopicCreation(
+        var producerIds = new ProducerIdManager(node.shards().first(), host, controller, nodeId, member::brokerEpoch);
+        TransactionCoordinatorService transactions = transactions(producerIds);
+        var creation = new AutoTopicCreationManager(
                 host,
                 controller,
                 node.metadata(),
@@ -291,12 +299,12 @@ public final class BrokerNode implements AutoCloseable {
                 settings.internalTopics(),
                 settings::ordinaryTopic);
         serveShareGroups(creation);
-        LocalPartitions local =
+        ReplicaManager local =
                 local(transactions, replication(registration.request().incarnationId(), member, decisions));
-        serve(host, duties, controller, creation, producerIds, transactions, local.moves());
+        serve(host, controllerTasks, controller, creation, producerIds, transactions, local.moves());
         new QuorumGauges(host, node.metadata()).register(registry);
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
-        Optional<TieredStorage> tiers = world.store().map(this::tieredStorage);
+        Optional<RemoteLogManager> tiers = environment.store().map(this::tieredStorage);
         join(host, local, tiers, registration, member, open);
         storage.directories().markRunning(member.brokerEpoch());
         // Only a broker has waited for the metadata.
@@ -314,7 +322,7 @@ public final class BrokerNode implements AutoCloseable {
                                 decisions::assignReplicas)::tell);
         started.remove(metadataLog);
         maintain(host, member);
-        tiers.ifPresent(TieredStorage::start);
+        tiers.ifPresent(RemoteLogManager::start);
         gate.open();
         security.warnOfUsersThatAreNotThere();
         if (needsNobody(host)) {
@@ -322,47 +330,53 @@ public final class BrokerNode implements AutoCloseable {
         }
     }
 
-    private Transactions transactions(ProducerIds producerIds) {
-        return new Transactions(
+    private TransactionCoordinatorService transactions(ProducerIdManager producerIds) {
+        return new TransactionCoordinatorService(
                 settings.transactions(live, node.limits()),
                 node.shards(),
-                world.background(),
+                environment.background(),
                 node.metadata(),
-                new Markers(nodeId, node.shards(), node.metadata(), node.partitions(), node.groups(), world.peers()),
+                new TransactionMarkerChannel(
+                        nodeId, node.shards(), node.metadata(), node.partitions(), node.groups(), environment.peers()),
                 producerIds::next,
                 new TransactionMetrics(registry),
                 node.limits());
     }
 
-    private void serveShareGroups(TopicCreation creation) {
+    private void serveShareGroups(AutoTopicCreationManager creation) {
         var setup = new ShareGroups.Setup(
                 nodeId,
                 node.shards(),
-                world.background(),
+                environment.background(),
                 node.metadata(),
                 node.partitions(),
-                world.peers(),
+                environment.peers(),
                 creation::ofBroker,
                 node.limits());
         node.groups().serve(ShareGroups.of(setup, live, settings.shareStateTopic()));
         registry.families(new ShareGauges(node)::read);
     }
 
-    private TieredStorage tieredStorage(ObjectStore store) {
-        var setup = new TieredStorage.Setup(
-                node.shards().first(), world.background(), world.disk(), storage.directories(), node.metadata(), live);
-        var tiers = new TieredStorage(setup, store, registry);
+    private RemoteLogManager tieredStorage(ObjectStore store) {
+        var setup = new RemoteLogManager.Setup(
+                node.shards().first(),
+                environment.background(),
+                environment.disk(),
+                storage.directories(),
+                node.metadata(),
+                live);
+        var tiers = new RemoteLogManager(setup, store, registry);
         started.push(tiers);
         node.partitions().tierWith(tiers::open);
         registry.families(new TierGauges(node)::read);
         return tiers;
     }
 
-    private LocalPartitions local(Transactions transactions, ReplicationSetup replication) {
-        return new LocalPartitions(
+    private ReplicaManager local(TransactionCoordinatorService transactions, ReplicationSetup replication) {
+        return new ReplicaManager(
                 nodeId,
                 node.shards(),
-                world.background(),
+                environment.background(),
                 storage,
                 node.partitions(),
                 node.groups(),
@@ -372,20 +386,21 @@ public final class BrokerNode implements AutoCloseable {
                 node.metadata(),
                 replication,
                 new ReplicationThrottle(() -> live.get(Settings.DIRECTORY_MOVE_RATE)),
-                upkeep::suspect,
-                upkeep.checkpoints()::write);
+                logMaintenance::suspect,
+                logMaintenance.checkpoints()::write);
     }
 
-    private ReplicationSetup replication(Uuid incarnationId, Membership member, ReplicaDecisions decisions) {
+    private ReplicationSetup replication(
+            Uuid incarnationId, BrokerLifecycleManager member, ReplicaDecisions decisions) {
         return new ReplicationSetup(
                 incarnationId,
                 config.get(Settings.REPLICA_LAG_TIME_MAX_MS),
-                new AlterPartitions(
+                new AlterPartitionManager(
                         nodeId, node.shards().first(), node.metadata(), member::brokerEpoch, decisions::alterPartition),
-                new ReplicaFetchers(
+                new ReplicaFetcherManager(
                         settings.replicaFetchers(),
                         node.shards(),
-                        world.peers(),
+                        environment.peers(),
                         new ReplicationThrottle(() -> live.get(Settings.FOLLOWER_THROTTLED_RATE)),
                         node.metadata(),
                         member::brokerEpoch),
@@ -394,11 +409,11 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Returns when the node is in service. Alone it needs no other node.
     private void join(
-            ControllerHost host,
-            LocalPartitions local,
-            Optional<TieredStorage> tiers,
+            QuorumController host,
+            ReplicaManager local,
+            Optional<RemoteLogManager> tiers,
             Registration registration,
-            Membership member,
+            BrokerLifecycleManager member,
             Runnable open) {
         Function<MetadataImage, CompletionStage<Void>> partitions = image -> {
             member.followed();
@@ -420,7 +435,7 @@ public final class BrokerNode implements AutoCloseable {
         }
     }
 
-    private boolean needsNobody(ControllerHost host) {
+    private boolean needsNobody(QuorumController host) {
         return host.isAlone() && config.isBroker();
     }
 
@@ -457,7 +472,7 @@ public final class BrokerNode implements AutoCloseable {
     /// Lets others lead what this node leads, while it still serves: to be called before [#close], and before the
     /// sockets are closed.
     public void leave() {
-        membership.ifPresent(Membership::close);
+        membership.ifPresent(BrokerLifecycleManager::close);
     }
 
     private @Nullable String rack() {
@@ -466,62 +481,62 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// What looks after the logs and the replicas, from now on.
-    private void maintain(ControllerHost host, Membership member) {
+    private void maintain(QuorumController host, BrokerLifecycleManager member) {
         var closer = new PartitionCloser(
                 node.shards(),
-                world.background(),
+                environment.background(),
                 storage,
                 node.partitions(),
                 node.metadata().offline());
         started.push(new RunningNode(host, closer, storage, member::brokerEpoch));
-        started.push(upkeep);
+        started.push(logMaintenance);
         var lagCheck = new ReplicaLagCheck(
                 node.shards().first(),
                 node.metadata(),
                 node.partitions(),
                 config.get(Settings.REPLICA_LAG_TIME_MAX_MS));
         started.push(lagCheck);
-        upkeep.start();
+        logMaintenance.start();
         lagCheck.start();
     }
 
     private void serve(
-            ControllerHost host,
-            ControllerDuties duties,
+            QuorumController host,
+            ActiveControllerTasks controllerTasks,
             Controller controller,
-            TopicCreation creation,
-            ProducerIds producerIds,
-            Transactions transactions,
-            DirectoryMoves moves) {
+            AutoTopicCreationManager creation,
+            ProducerIdManager producerIds,
+            TransactionCoordinatorService transactions,
+            ReplicaAlterLogDirsManager moves) {
         gate.hearNodes(dispatcher(new Apis(
                 node,
                 storage,
                 moves,
-                upkeep.checkpoints(),
+                logMaintenance.checkpoints(),
                 host,
-                duties,
-                world.background(),
+                controllerTasks,
+                environment.background(),
                 controller,
                 configs,
                 new LocalFiles(
                         nodeId,
                         storage.directories().dataPaths(),
                         node.metadata(),
-                        world.background(),
+                        environment.background(),
                         security::problem),
                 creation,
                 producerIds,
                 transactions,
-                new Enlistments(nodeId, transactions, node.metadata(), world.peers()),
+                new AddPartitionsToTxnManager(nodeId, transactions, node.metadata(), environment.peers()),
                 storage.directories().clusterId(),
                 nodeId,
                 config.get(Settings.CONTROLLER_LISTENER_NAMES),
-                world.random())));
+                environment.random())));
     }
 
     /// Begins to compact, on threads of its own: a simulation, which is one thread, does without.
     void compact() {
-        upkeep.compact();
+        logMaintenance.compact();
     }
 
     /// Completes with the reason when the node cannot go on: its metadata directory or all log directories failed, or
@@ -557,10 +572,10 @@ public final class BrokerNode implements AutoCloseable {
         Authorizer authorizer = security.authorizer(node.metadata());
         handlers.addAll(apis.ofUsers(
                 authorizer.isEnabled(),
-                settings.tokens(world.random()),
+                settings.tokens(environment.random()),
                 new TokenSecret(config.get(Settings.TOKEN_SECRET))));
         if (config.isSecured()) {
-            handlers.replaceAll(handler -> new GuardedHandler<>(handler));
+            handlers.replaceAll(handler -> new AuthorizingHandler<>(handler));
         }
         table[0] = new Handlers(handlers);
         return new RequestDispatcher(
@@ -568,7 +583,7 @@ public final class BrokerNode implements AutoCloseable {
                 apiVersions,
                 new RequestMetrics(registry),
                 apis.node().quotas(),
-                new Forwarding(apis.host()),
+                new ForwardingManager(apis.host()),
                 authorizer,
                 new ListenerRoles(apis.controllerListeners()),
                 node.limits());

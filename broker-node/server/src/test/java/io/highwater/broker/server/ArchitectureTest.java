@@ -116,7 +116,7 @@ class ArchitectureTest {
                 "transaction",
                 "quota",
                 "local",
-                "upkeep",
+                "maintenance",
                 "controller",
                 "");
     }

@@ -8,8 +8,8 @@ import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
-import io.highwater.broker.server.runtime.local.LocalPartitions;
-import io.highwater.broker.server.runtime.storage.Copies;
+import io.highwater.broker.server.runtime.local.ReplicaManager;
+import io.highwater.broker.server.runtime.storage.FutureLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ class DirectoryMovesIT {
     void aCopyWhoseNewNameCannotBeForcedIsOfflineUntilTheNextStart() throws Exception {
         try (RunningBroker broker = brokerWithARecord()) {
             Path target = folder.resolve("two");
-            disk.fail(1, TroubledDisk.by(Copies.class).and(closed()).and(target::equals), TroubledDisk::ioError);
+            disk.fail(1, TroubledDisk.by(FutureLogs.class).and(closed()).and(target::equals), TroubledDisk::ioError);
 
             try (Admin admin = broker.admin()) {
                 move(admin, target);
@@ -158,7 +158,7 @@ class DirectoryMovesIT {
 
     /// What a move does while its partition is closed.
     private static Predicate<Path> closed() {
-        return TroubledDisk.by(LocalPartitions.class).and(TroubledDisk.by("DirectoryMove"));
+        return TroubledDisk.by(ReplicaManager.class).and(TroubledDisk.by("DirectoryMove"));
     }
 
     private static void write(String servers, String value) {

@@ -331,7 +331,7 @@ class HostileClientsIT {
                         new String[] {String[].class.getName()});
         return histogram
                 .lines()
-                .filter(line -> (line + " ").contains("api.fetch.FetchOperation "))
+                .filter(line -> (line + " ").contains("api.fetch.DelayedFetch "))
                 .count();
     }
 

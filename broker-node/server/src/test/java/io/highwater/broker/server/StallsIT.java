@@ -10,9 +10,9 @@ import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.HeartbeatRequest;
 import io.highwater.broker.protocol.message.HeartbeatResponse;
-import io.highwater.broker.server.runtime.coordinator.LogReplay;
-import io.highwater.broker.server.runtime.partition.Following;
-import io.highwater.broker.server.runtime.quorum.MetadataFold;
+import io.highwater.broker.server.runtime.coordinator.CoordinatorLoader;
+import io.highwater.broker.server.runtime.partition.FollowerRole;
+import io.highwater.broker.server.runtime.quorum.MetadataLoader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -103,7 +103,7 @@ class StallsIT {
     @EnumSource
     void aCoordinatorServesAlthoughOneReadFailed(Coordinator coordinator) throws Exception {
         try (RunningBroker broker = brokerWith(coordinator)) {
-            disk.fail(1, TroubledDisk.by(LogReplay.class), TroubledDisk::ioError);
+            disk.fail(1, TroubledDisk.by(CoordinatorLoader.class), TroubledDisk::ioError);
 
             broker.restart();
 
@@ -116,7 +116,10 @@ class StallsIT {
     @EnumSource
     void healthNamesACoordinatorThatWaitsForItsLog(Coordinator coordinator) throws Exception {
         try (RunningBroker broker = brokerWith(coordinator)) {
-            disk.fail(FOR_EVER, TroubledDisk.by(LogReplay.class), file -> new CorruptBatchException(file, 0, "rotten"));
+            disk.fail(
+                    FOR_EVER,
+                    TroubledDisk.by(CoordinatorLoader.class),
+                    file -> new CorruptBatchException(file, 0, "rotten"));
 
             broker.restart();
 
@@ -131,7 +134,7 @@ class StallsIT {
     @Test
     void aCoordinatorWhoseDiskGoesOnFailingIsOfflineAndSendsItsClientsAway() throws Exception {
         try (RunningBroker broker = brokerWith(Coordinator.GROUP)) {
-            disk.fail(FOR_EVER, TroubledDisk.by(LogReplay.class), TroubledDisk::ioError);
+            disk.fail(FOR_EVER, TroubledDisk.by(CoordinatorLoader.class), TroubledDisk::ioError);
 
             broker.restart();
 
@@ -156,7 +159,7 @@ class StallsIT {
             admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, List.of(1, 2, 3)))))
                     .all()
                     .get();
-            disk.fail(1, on(3).and(TroubledDisk.by(Following.class)), _ -> new IllegalStateException("a bug"));
+            disk.fail(1, on(3).and(TroubledDisk.by(FollowerRole.class)), _ -> new IllegalStateException("a bug"));
 
             producer.send(new ProducerRecord<>(ORDERS.topic(), "first")).get();
 
@@ -181,7 +184,7 @@ class StallsIT {
             // Costs this partition only, and not the node with its one directory.
             disk.fail(
                     1,
-                    on(3).and(TroubledDisk.by(Following.class)),
+                    on(3).and(TroubledDisk.by(FollowerRole.class)),
                     file -> new DirectoryFaultException("write", file, 0, new AccessDeniedException(file.toString())));
 
             var answer = producer.send(new ProducerRecord<>(ORDERS.topic(), "first"));
@@ -198,7 +201,8 @@ class StallsIT {
                 Admin admin = cluster.admin(1)) {
             int follower = admin.describeMetadataQuorum().quorumInfo().get().leaderId() == 3 ? 2 : 3;
             Predicate<Path> inCallback = TroubledDisk.by("MetadataPublisher");
-            disk.fail(1, on(follower).and(TroubledDisk.by(MetadataFold.class)).and(inCallback), TroubledDisk::ioError);
+            disk.fail(
+                    1, on(follower).and(TroubledDisk.by(MetadataLoader.class)).and(inCallback), TroubledDisk::ioError);
 
             var topics = new AtomicInteger();
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {

@@ -1,7 +1,7 @@
 package io.highwater.broker.simulation;
 
 import io.highwater.broker.core.controller.image.InternalTopics;
-import io.highwater.broker.server.runtime.coordinator.LogReplay;
+import io.highwater.broker.server.runtime.coordinator.CoordinatorLoader;
 import io.highwater.broker.simulation.SimulatedNode.End;
 import io.highwater.broker.simulation.Simulation.Danger;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ final class Misfortunes {
     private static boolean isLoading() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.takeWhile(frame -> !frame.getMethodName().equals("appendInternal"))
-                        .anyMatch(frame -> frame.getClassName().equals(LogReplay.class.getName())));
+                        .anyMatch(frame -> frame.getClassName().equals(CoordinatorLoader.class.getName())));
     }
 
     private void strike(SimulatedNode node) {

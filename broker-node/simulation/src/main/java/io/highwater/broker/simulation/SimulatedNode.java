@@ -5,7 +5,7 @@ import io.highwater.broker.server.BrokerNode;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.metrics.MetricRegistry;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.controller.DuplicateNodeException;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.shard.Shards;
@@ -105,7 +105,7 @@ final class SimulatedNode {
         if (broker == null) {
             return host() + (running == null ? " is down" : " is starting");
         }
-        ClusterMetadata metadata = broker.parts().metadata();
+        MetadataCache metadata = broker.parts().metadata();
         return "%s runs; offline: %s, stalled: %s"
                 .formatted(host(), metadata.offline().all(), metadata.stalls().describe());
     }
@@ -241,7 +241,7 @@ final class SimulatedNode {
 
     private void live(Running process) {
         var background = new SimulatedBackground(process.life, simulation.time(), simulation.fibers());
-        var world = new BrokerNode.World(
+        var environment = new BrokerNode.Environment(
                 process.shards,
                 background,
                 disk,
@@ -249,7 +249,7 @@ final class SimulatedNode {
                 new SeededRandom(random.split()),
                 store);
         try {
-            BrokerNode broker = BrokerNode.open(BrokerConfig.of(properties), world, new MetricRegistry());
+            BrokerNode broker = BrokerNode.open(BrokerConfig.of(properties), environment, new MetricRegistry());
             process.broker = broker;
             broker.ended().thenAccept(reason -> giveUp(process, reason));
             var address = List.of(new Registration.Address(LISTENER, host(), PORT));

@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;
 import io.highwater.broker.protocol.message.CreateTopicsResponse;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -323,9 +323,9 @@ public final class Simulation {
         if (nodes.stream().anyMatch(node -> node.broker() == null || node.hasFailedDirectory())) {
             return false;
         }
-        ClusterMetadata newest = nodes.stream()
+        MetadataCache newest = nodes.stream()
                 .map(node -> Objects.requireNonNull(node.broker()).parts().metadata())
-                .max(Comparator.comparingLong(ClusterMetadata::committedOffset))
+                .max(Comparator.comparingLong(MetadataCache::committedOffset))
                 .orElseThrow();
         return newest.image().topics().stream()
                 .flatMap(topic -> topic.partitions().stream())

@@ -78,7 +78,7 @@ class MutationTest {
                         4),
                 new Mutation(
                         "a coordinator answers before it has read what groups committed",
-                        RUNTIME + "coordinator/LogReplay.java",
+                        RUNTIME + "coordinator/CoordinatorLoader.java",
                         "partition.logStartOffset()",
                         "partition.nextOffset()",
                         2),
@@ -91,7 +91,7 @@ class MutationTest {
                         26),
                 new Mutation(
                         "KAFKA-14704: the high watermark comes from an answer that says where logs diverge",
-                        RUNTIME + "partition/Following.java",
+                        RUNTIME + "partition/FollowerRole.java",
                         "case FollowerStep.Truncate truncation -> truncate(truncation);",
                         """
                         case FollowerStep.Truncate truncation -> {
@@ -105,16 +105,16 @@ class MutationTest {
                 new Mutation(
                         "KIP-101: a new follower cuts its log off at its high watermark",
                         RUNTIME + "partition/Partition.java",
-                        "change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch,"
+                        "change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch,"
                                 + " highWatermark())));",
                         """
-                        upkeep.deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
-                        change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
+                        maintenance.deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
+                        change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
                         """,
                         38),
                 new Mutation(
                         "a coordinator gives up when a read fails once",
-                        RUNTIME + "coordinator/LogReplay.java",
+                        RUNTIME + "coordinator/CoordinatorLoader.java",
                         "partition.shard().schedule(backoffMs,",
                         "partition.shard().schedule(Integer.MAX_VALUE,",
                         62),
@@ -182,7 +182,7 @@ class MutationTest {
         return Stream.of(
                 new Mutation(
                         "KIP-1191: a record is archived although its dead letter was not written",
-                        RUNTIME + "share/ShareHost.java",
+                        RUNTIME + "share/SharePartitionLeader.java",
                         "givenUp.subList(0, count).forEach",
                         "givenUp.forEach",
                         218),
@@ -194,7 +194,7 @@ class MutationTest {
                         8),
                 new Mutation(
                         "a share group reads aborted records",
-                        RUNTIME + "share/LogWalk.java",
+                        RUNTIME + "share/ShareLogReader.java",
                         "return batch.isTransactional()",
                         "return false",
                         1));
@@ -232,7 +232,7 @@ class MutationTest {
         return Stream.of(
                 new Mutation(
                         "offset and leader epoch identify a record, also after a restore",
-                        RUNTIME + "tier/Archiver.java",
+                        RUNTIME + "tier/RemoteLogTask.java",
                         "own.isEmpty() || remote.has(segment, own.get())",
                         "true",
                         128),

@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ApiVersionsRequest;
 import io.highwater.broker.protocol.message.ApiVersionsResponse;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +26,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final Supplier<Handlers> handlers;
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final List<String> controllerListeners;
     private final String clusterId;
     private final int nodeId;
@@ -35,7 +35,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
     /// @param controllerListeners where nodes and tools ask the controller, not clients a broker
     public ApiVersionsHandler(
             Supplier<Handlers> handlers,
-            ClusterMetadata metadata,
+            MetadataCache metadata,
             List<String> controllerListeners,
             String clusterId,
             int nodeId) {

@@ -5,8 +5,8 @@ import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.metrics.RequestMetrics;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
 
@@ -28,7 +28,7 @@ public record Call(
         Rights rights,
         RequestMetrics metrics,
         Runnable releaseFrame,
-        Scale scale) {
+        RequestMemoryEstimator scale) {
 
     /// The number of an error for the response; counted on its way out.
     public short code(ErrorCode error) {
@@ -49,8 +49,8 @@ public record Call(
     }
 
     /// The caller as quotas know it.
-    public ClientQuotas.Client client() {
-        return new ClientQuotas.Client(user(), clientId);
+    public ClientQuotaManager.Client client() {
+        return new ClientQuotaManager.Client(user(), clientId);
     }
 
     /// The shard that the response is written on.
@@ -59,8 +59,8 @@ public record Call(
     }
 
     /// The caller as group coordinators want to know it.
-    public Groups.Requester requester() {
-        return new Groups.Requester(version, clientId, clientHost(), user());
+    public GroupCoordinatorService.Requester requester() {
+        return new GroupCoordinatorService.Requester(version, clientId, clientHost(), user());
     }
 
     /// The address of the client the way Kafka's tools print it.

@@ -3,16 +3,16 @@ package io.highwater.broker.server.api;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.wire.Message;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /// Answers an API that is nothing but a decision of the controller; answered when the decision is committed and in
 /// force here.
 ///
-/// @param noRoom refuses in the response what the disk has no room for; see [NoRoom]
+/// @param noRoom refuses in the response what the disk has no room for; see [DiskFullResponses]
 public record DecisionHandler<Q extends Message, R extends Message>(
-        Api<Q, R> api, ControllerHost host, Decision<Q, R> decision, BiConsumer<R, String> noRoom)
+        Api<Q, R> api, QuorumController host, Decision<Q, R> decision, BiConsumer<R, String> noRoom)
         implements Handler<Q, R> {
 
     /// What the controller decides on the newest image.

@@ -5,9 +5,9 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.EnvelopeRequest;
 import io.highwater.broker.protocol.message.EnvelopeResponse;
 import io.highwater.broker.protocol.wire.MalformedMessageException;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.controller.NotControllerException;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.security.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests that another node passes on for its clients; see [Forwarding]. Passed on once, they are not
+/// Answers requests that another node passes on for its clients; see [ForwardingManager]. Passed on once, they are not
 /// passed on again: the sender finds the active controller by itself.
 public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeResponse> {
     private static final Api<EnvelopeRequest, EnvelopeResponse> API =
@@ -29,15 +29,15 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
     private static final Logger LOG = LoggerFactory.getLogger(EnvelopeHandler.class);
     private static final int SIZE_BYTES = 4;
 
-    private final ControllerHost host;
-    private final ClusterMetadata metadata;
+    private final QuorumController host;
+    private final MetadataCache metadata;
     private final Dispatcher dispatcher;
     private final Supplier<Handlers> handlers;
 
     /// @param dispatcher the one that this handler is part of
     /// @param handlers   the table that it is part of
     public EnvelopeHandler(
-            ControllerHost host, ClusterMetadata metadata, Dispatcher dispatcher, Supplier<Handlers> handlers) {
+            QuorumController host, MetadataCache metadata, Dispatcher dispatcher, Supplier<Handlers> handlers) {
         this.handlers = handlers;
         this.metadata = metadata;
         this.host = host;

@@ -2,13 +2,13 @@ package io.highwater.broker.server.api;
 
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.protocol.wire.Message;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Answers an API that only reads what the cluster agrees on.
 public record ImageHandler<Q extends Message, R extends Message>(
-        Api<Q, R> api, ClusterMetadata metadata, Reading<Q, R> reading) implements Handler<Q, R> {
+        Api<Q, R> api, MetadataCache metadata, Reading<Q, R> reading) implements Handler<Q, R> {
 
     /// What is read off the committed image.
     public interface Reading<Q, R> {

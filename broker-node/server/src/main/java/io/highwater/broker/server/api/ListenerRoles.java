@@ -3,7 +3,7 @@ package io.highwater.broker.server.api;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.wire.Message;
-import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import java.util.List;
 
 /// Which requests a listener serves, as in Apache Kafka: each API says in its specification whether it is the broker's,
@@ -25,6 +25,6 @@ public record ListenerRoles(List<String> controllerListeners) {
     boolean serves(String listener, Message request) {
         return controllerListeners.isEmpty()
                 || !(request instanceof FetchRequest fetch)
-                || QuorumAnswers.isForQuorum(fetch) == controllerListeners.contains(listener);
+                || RaftRequestHandler.isForQuorum(fetch) == controllerListeners.contains(listener);
     }
 }

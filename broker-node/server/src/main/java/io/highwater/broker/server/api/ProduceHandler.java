@@ -18,11 +18,11 @@ import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
-import io.highwater.broker.server.runtime.partition.Enlistment;
 import io.highwater.broker.server.runtime.partition.Partition;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.partition.TransactionVerifier;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
-import io.highwater.broker.server.runtime.transaction.Enlistments;
+import io.highwater.broker.server.runtime.transaction.AddPartitionsToTxnManager;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -43,12 +43,12 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
     private static final short NO_ACKS = 0;
 
     private final Node node;
-    private final Enlistments enlistments;
+    private final AddPartitionsToTxnManager addPartitionsManager;
     private final FirstBatches firstBatches;
 
-    public ProduceHandler(Node node, Enlistments enlistments) {
+    public ProduceHandler(Node node, AddPartitionsToTxnManager addPartitionsManager) {
         this.node = node;
-        this.enlistments = enlistments;
+        this.addPartitionsManager = addPartitionsManager;
         this.firstBatches = new FirstBatches(node.limits().budget(Limit.FIRST_BATCHES));
     }
 
@@ -94,13 +94,13 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             return CompletableFuture.completedFuture(
                     response(call, targets, targets.stream().map(_ -> refused).toList()));
         }
-        Enlistment enlistment = enlistment(call.version(), request.transactionalId());
+        TransactionVerifier verifier = verifier(call.version(), request.transactionalId());
         Runnable onConsumed = releaseAfter(targets.size(), call);
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         targets,
                         target -> owner(call, target),
-                        target -> append(call, request, target, enlistment, onConsumed))
+                        target -> append(call, request, target, verifier, onConsumed))
                 .thenApply(outcomes -> {
                     count(targets, outcomes);
                     closeOnSilentFailure(request, outcomes);
@@ -108,11 +108,11 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                 });
     }
 
-    private @Nullable Enlistment enlistment(short version, @Nullable String transactionalId) {
+    private @Nullable TransactionVerifier verifier(short version, @Nullable String transactionalId) {
         var spoken = version >= FIRST_VERSION_THAT_ADDS ? TransactionVersion.V2 : TransactionVersion.V1;
         return transactionalId == null
                 ? null
-                : enlistments.of(transactionalId, spoken, error -> forProducer(version, error));
+                : addPartitionsManager.of(transactionalId, spoken, error -> forProducer(version, error));
     }
 
     /// Producers do not expect the errors of a coordinator here. `NOT_ENOUGH_REPLICAS` makes all of them try again.
@@ -175,7 +175,11 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
 
     /// On the shard of the partition.
     private CompletionStage<AppendOutcome> append(
-            Call call, ProduceRequest request, Target target, @Nullable Enlistment enlistment, Runnable onConsumed) {
+            Call call,
+            ProduceRequest request,
+            Target target,
+            @Nullable TransactionVerifier verifier,
+            Runnable onConsumed) {
         ErrorCode denial = denial(call, request.transactionalId(), target.partition());
         if (denial != ErrorCode.NONE) {
             return refused(refusal(denial), onConsumed);
@@ -184,12 +188,12 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         FirstBatches.Producer producer =
                 FirstBatches.producer(target.topic(), target.data().index(), records, request.acks());
         if (producer == null || !FirstBatches.areFirst(records)) {
-            return store(call, request, target, producer, enlistment, onConsumed);
+            return store(call, request, target, producer, verifier, onConsumed);
         }
         return firstBatches.note(
                 producer,
                 call.user(),
-                store(call, request, target, null, enlistment, onConsumed),
+                store(call, request, target, null, verifier, onConsumed),
                 call.shard().monotonicMs());
     }
 
@@ -210,7 +214,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             ProduceRequest request,
             Target target,
             FirstBatches.@Nullable Producer continuing,
-            @Nullable Enlistment enlistment,
+            @Nullable TransactionVerifier verifier,
             Runnable onConsumed) {
         TopicPartition id = target.partition();
         Partition partition = id == null ? null : node.partitions().find(id);
@@ -228,7 +232,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             refusal = firstBatches.refuse(partition, continuing);
         }
         return refusal == null
-                ? partition.append(records, request.acks(), request.timeoutMs(), enlistment, onConsumed)
+                ? partition.append(records, request.acks(), request.timeoutMs(), verifier, onConsumed)
                 : refused(refusal, onConsumed);
     }
 

@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.MessageReader;
 import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.RequestMetrics;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.security.Authorizer;
 import io.highwater.broker.server.security.Rights;
 import io.netty.buffer.ByteBuf;
@@ -30,7 +30,7 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
     private final ApiVersionsHandler apiVersions;
     private final RequestMetrics metrics;
     private final Throttle throttle;
-    private final Forwarding forwarding;
+    private final ForwardingManager forwarding;
     private final Authorizer authorizer;
     private final ListenerRoles roles;
     private final Limits limits;
@@ -39,8 +39,8 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             Handlers handlers,
             ApiVersionsHandler apiVersions,
             RequestMetrics metrics,
-            ClientQuotas quotas,
-            Forwarding forwarding,
+            ClientQuotaManager quotas,
+            ForwardingManager forwarding,
             Authorizer authorizer,
             ListenerRoles roles,
             Limits limits) {
@@ -73,7 +73,7 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             throw new RefusedRequestException(
                     "the client asks for version %s of %s, which is not served".formatted(version, api));
         }
-        var scale = new Scale(connection, api, limits);
+        var scale = new RequestMemoryEstimator(connection, api, limits);
         try {
             return call(handler, connection, version, frame, releaseFrame, scale);
         } catch (RuntimeException e) {
@@ -88,7 +88,7 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             short version,
             ByteBuf frame,
             Runnable releaseFrame,
-            Scale scale) {
+            RequestMemoryEstimator scale) {
         long startNs = connection.shard().nanoTime();
         int frameBytes = frame.readableBytes();
         ApiKey key = handler.api().key();

@@ -3,7 +3,7 @@ package io.highwater.broker.server.api;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.Throttleable;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
@@ -14,9 +14,9 @@ import java.util.function.IntConsumer;
 /// The time of a request is what its connection's shard spent on starting it, which is all of it on a node with
 /// one shard.
 final class Throttle {
-    private final ClientQuotas quotas;
+    private final ClientQuotaManager quotas;
 
-    Throttle(ClientQuotas quotas) {
+    Throttle(ClientQuotaManager quotas) {
         this.quotas = quotas;
     }
 

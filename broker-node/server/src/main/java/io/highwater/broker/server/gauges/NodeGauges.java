@@ -4,9 +4,9 @@ import static io.highwater.broker.server.metrics.Sample.label;
 
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
-import io.highwater.broker.server.net.Listeners;
+import io.highwater.broker.server.net.SocketServer;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +18,16 @@ import java.util.concurrent.TimeUnit;
 /// Figures that are read from the shards when the page is requested. Only on the page's own thread, which may wait.
 public final class NodeGauges {
 
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     /// Of thousands of partitions, `/health` names this many.
     private static final int NAMED = 10;
 
     private final Node node;
-    private final Storage storage;
-    private final Listeners listeners;
+    private final LogManager storage;
+    private final SocketServer listeners;
 
-    public NodeGauges(Node node, Storage storage, Listeners listeners) {
+    public NodeGauges(Node node, LogManager storage, SocketServer listeners) {
         this.node = node;
         this.storage = storage;
         this.listeners = listeners;
@@ -95,7 +95,7 @@ public final class NodeGauges {
 
     static <T> T await(CompletionStage<T> answer) {
         return answer.toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 }

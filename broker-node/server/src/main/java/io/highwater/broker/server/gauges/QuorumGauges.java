@@ -7,8 +7,8 @@ import io.highwater.broker.server.metrics.KafkaMetric;
 import io.highwater.broker.server.metrics.KafkaName;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
 import java.util.Collection;
 import java.util.List;
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /// Figures of the quorum and of the cluster's members, read when the page is requested. Only on the page's own thread,
 /// which may wait.
-public record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
-    private static final long PATIENCE_SECONDS = 5;
+public record QuorumGauges(QuorumController host, MetadataCache metadata) {
+    private static final long TIMEOUT_SECONDS = 5;
 
     public void register(MetricRegistry registry) {
         registry.kafka(this::asKafka);
@@ -97,7 +97,7 @@ public record QuorumGauges(ControllerHost host, ClusterMetadata metadata) {
         return host.quorum()
                 .status()
                 .toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 }

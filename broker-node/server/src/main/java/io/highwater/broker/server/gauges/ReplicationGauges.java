@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /// How well the partitions that this node leads are replicated.
 public final class ReplicationGauges {
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final Node node;
 
@@ -43,7 +43,7 @@ public final class ReplicationGauges {
                 .partitions()
                 .survey(node.shards().first(), ReplicationState::of)
                 .toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join()
                 .stream()
                 .flatMap(List::stream)

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public record ShareGauges(Node node) {
     private static final int MAX_LINES = 2_000;
     /// A node that hangs costs the page these lines, and not the others.
-    private static final long PATIENCE_MS = 2_500;
+    private static final long TIMEOUT_MS = 2_500;
 
     public List<Family> read() {
         return List.of(
@@ -41,7 +41,7 @@ public record ShareGauges(Node node) {
                         .offsets()
                         .of(home, keys.stream().flatMap(List::stream).toList()))
                 .toCompletableFuture()
-                .completeOnTimeout(List.of(), PATIENCE_MS, TimeUnit.MILLISECONDS);
+                .completeOnTimeout(List.of(), TIMEOUT_MS, TimeUnit.MILLISECONDS);
         return NodeGauges.await(positions).stream()
                 .filter(position -> position.lag() >= 0)
                 .map(ShareGauges::sample)

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 ///
 /// @param maxTimeoutMs after this time a coordinator has aborted every transaction that it knows
 public record TransactionGauges(Node node, long maxTimeoutMs) {
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     /// Time for the coordinator's check and its markers, as in Apache Kafka.
     private static final long GRACE_MS = TimeUnit.MINUTES.toMillis(5);
@@ -43,7 +43,7 @@ public record TransactionGauges(Node node, long maxTimeoutMs) {
         List<Long> values = node.partitions()
                 .survey(node.shards().first(), partition -> partition.isLeader() ? value.applyAsLong(partition) : 0)
                 .toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
         return List.of(Sample.of(values.stream().mapToDouble(Long::doubleValue).sum()));
     }

@@ -40,7 +40,7 @@ final class PageServer implements AutoCloseable {
 
     private final ServerSocket socket = new ServerSocket();
     private final Pages pages;
-    private final Duration patience;
+    private final Duration timeout;
     private final Runnable onCutOff;
 
     /// With the threads that serve them; the oldest first. Guarded by itself.
@@ -59,11 +59,11 @@ final class PageServer implements AutoCloseable {
 
     /// Binds at once.
     ///
-    /// @param patience how long a client may take from connecting until it has its answer
+    /// @param timeout how long a client may take from connecting until it has its answer
     /// @param onCutOff hears of each connection that is closed because of a limit
-    PageServer(InetSocketAddress address, Pages pages, Duration patience, Runnable onCutOff) throws IOException {
+    PageServer(InetSocketAddress address, Pages pages, Duration timeout, Runnable onCutOff) throws IOException {
         this.pages = pages;
-        this.patience = patience;
+        this.timeout = timeout;
         this.onCutOff = onCutOff;
         try {
             // macOS resets the connections of a burst beyond the backlog, which by default is 50.
@@ -158,7 +158,7 @@ final class PageServer implements AutoCloseable {
 
     private void cutOffLater(Socket client) {
         try {
-            Thread.sleep(patience);
+            Thread.sleep(timeout);
             cutOff(client);
         } catch (InterruptedException _) {
             // The client has its answer.

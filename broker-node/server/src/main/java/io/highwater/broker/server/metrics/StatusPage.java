@@ -17,7 +17,7 @@ public final class StatusPage implements AutoCloseable {
     private static final String OK = "200 OK";
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final String JSON = "application/json";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// Pages with metrics that are in memory at a time; with thousands of partitions one takes megabytes.
     private static final int PAGES = 4;
@@ -44,16 +44,16 @@ public final class StatusPage implements AutoCloseable {
             Supplier<Optional<String>> problem,
             Supplier<Optional<String>> unready)
             throws IOException {
-        this(address, registry, problem, unready, PATIENCE);
+        this(address, registry, problem, unready, TIMEOUT);
     }
 
-    /// @param patience how long a client may take to ask and to read the answer
+    /// @param timeout how long a client may take to ask and to read the answer
     StatusPage(
             InetSocketAddress address,
             MetricRegistry registry,
             Supplier<Optional<String>> problem,
             Supplier<Optional<String>> unready,
-            Duration patience)
+            Duration timeout)
             throws IOException {
         if (address.isUnresolved()) {
             throw new UnknownHostException("the host name is unknown");
@@ -63,7 +63,7 @@ public final class StatusPage implements AutoCloseable {
         this.unready = unready;
         LongAdder cutOff = registry.counter(
                 "highwater_status_connections_rejected_total", "Connections to this page that were closed by a limit.");
-        this.server = new PageServer(address, this::answer, patience, cutOff::increment);
+        this.server = new PageServer(address, this::answer, timeout, cutOff::increment);
     }
 
     /// Lets `/health` name what does not make it fail.

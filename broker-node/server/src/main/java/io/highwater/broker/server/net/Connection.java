@@ -46,12 +46,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Dispatcher dispatcher;
     private final ConnectionSettings settings;
     private final NetworkMetrics metrics;
-    private final FrameCutter frames;
+    private final FrameDecoder frames;
     private final ArrayDeque<Exchange> inOrder = new ArrayDeque<>();
     private final Runnable onClose;
     private final ReplyWriter replies;
-    private final RequestRoom room;
-    private final Holdings holdings;
+    private final MemoryReservation reservation;
+    private final BufferAccounting accounting;
     /// The client has exceeded a quota.
     private final Pause throttled;
     /// The other connections have their turn.
@@ -75,8 +75,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             Dispatcher dispatcher,
             ConnectionSettings settings,
             NetworkMetrics metrics,
-            FrameCutter frames,
-            Holdings holdings,
+            FrameDecoder frames,
+            BufferAccounting accounting,
             Runnable onClose) {
         this.client = client;
         this.dispatcher = dispatcher;
@@ -85,8 +85,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.frames = frames;
         this.onClose = onClose;
         this.replies = new ReplyWriter(metrics);
-        this.room = new RequestRoom(client.shard());
-        this.holdings = holdings;
+        this.reservation = new MemoryReservation(client.shard());
+        this.accounting = accounting;
         this.recount = new Pause(client.shard());
         this.throttled = new Pause(client.shard());
         this.givingWay = new Pause(client.shard());
@@ -96,7 +96,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// A request and, sooner or later, its reply.
     private final class Exchange {
         final ByteBuf frame;
-        final RequestMemory.@Nullable Claim claim;
+        final RequestMemoryPool.@Nullable Claim claim;
 
         /// Of a frame without a claim, which counts for the connection instead.
         final int heldBytes;
@@ -106,11 +106,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         @Nullable
         Reply reply;
 
-        Exchange(ByteBuf frame, RequestMemory.@Nullable Claim claim) {
+        Exchange(ByteBuf frame, RequestMemoryPool.@Nullable Claim claim) {
             this.frame = frame;
             this.claim = claim;
             this.heldBytes = claim == null ? frame.readableBytes() : 0;
-            holdings.add(heldBytes);
+            accounting.add(heldBytes);
         }
 
         /// Any thread; only the first call counts.
@@ -119,7 +119,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 return;
             }
             frame.release();
-            holdings.add(-heldBytes);
+            accounting.add(-heldBytes);
             if (claim != null) {
                 claim.release();
             }
@@ -131,7 +131,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         lastActiveMs = client.shard().monotonicMs();
         watchIdleness(context, settings.maxIdleMs());
-        holdings.begin(() -> cutOff(context, "it held most when the memory for connections was full"));
+        accounting.begin(() -> cutOff(context, "it held most when the memory for connections was full"));
     }
 
     @Override
@@ -228,8 +228,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         long unsentBytes = replies.unsentBytes(context);
-        long bufferBytes = (room.hasClaim() ? 0 : frames.bufferBytes()) + readyBytes + unsentBytes;
-        if (holdings.count(inOrder.size(), bufferBytes) && unsentBytes > 0 && !recount.isOn()) {
+        long bufferBytes = (reservation.hasClaim() ? 0 : frames.bufferBytes()) + readyBytes + unsentBytes;
+        if (accounting.count(inOrder.size(), bufferBytes) && unsentBytes > 0 && !recount.isOn()) {
             recount.take(RECOUNT_MS, () -> count(context));
         }
     }
@@ -241,8 +241,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Whether the rest of the current request may be read. If not, the connection asks again soon.
     private boolean hasRoom(ChannelHandlerContext context) throws FrameViolationException {
-        boolean isAdmitted = room.admits(
-                holdings.largeRequests(),
+        boolean isAdmitted = reservation.admits(
+                accounting.largeRequests(),
                 frames,
                 () -> cutOff(context, "its unfinished request held memory for which others waited"));
         if (!isAdmitted && !awaitingRoom.isOn()) {
@@ -262,11 +262,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 && !givingWay.isOn()
                 && inOrder.size() < (dispatcher.loginFrameBytes().isPresent() ? 1 : settings.maxRequestsInFlight())
                 && context.channel().isWritable()
-                && (inOrder.isEmpty() || !holdings.shouldWait());
+                && (inOrder.isEmpty() || !accounting.shouldWait());
     }
 
     private void serveOne(ChannelHandlerContext context, ByteBuf frame) {
-        var exchange = new Exchange(frame, room.finish());
+        var exchange = new Exchange(frame, reservation.finish());
         CompletionStage<Reply> reply;
         try {
             reply = dispatcher.dispatch(client, frame, exchange::releaseRequest);
@@ -370,8 +370,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// What was read and not worked on, and answers that stand behind one that will never come.
     private void dropWaiting() {
         frames.close();
-        room.release();
-        holdings.close();
+        reservation.release();
+        accounting.close();
         for (Exchange exchange : inOrder) {
             if (exchange.reply != null) {
                 exchange.reply.release();

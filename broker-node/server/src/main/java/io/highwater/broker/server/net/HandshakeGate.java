@@ -5,17 +5,17 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayDeque;
 
-/// Stands before the TLS handler during the handshake, and passes on what was read when [HandshakePace] allows it.
+/// Stands before the TLS handler during the handshake, and passes on what was read when [HandshakeThrottle] allows it.
 /// Nothing more is read meanwhile.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
 final class HandshakeGate extends ChannelInboundHandlerAdapter {
-    private final HandshakePace pace;
+    private final HandshakeThrottle pace;
     private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>();
     private boolean isWaiting;
     private boolean isUnderWay;
 
-    HandshakeGate(HandshakePace pace) {
+    HandshakeGate(HandshakeThrottle pace) {
         this.pace = pace;
     }
 

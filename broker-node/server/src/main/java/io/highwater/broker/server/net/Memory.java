@@ -9,7 +9,7 @@ import io.highwater.broker.server.limit.Limits;
 ///
 /// @param largeRequests for frames that are too large to be read without asking
 /// @param held          for everything else
-record Memory(RequestMemory largeRequests, ConnectionMemory held) {
+record Memory(RequestMemoryPool largeRequests, ConnectionMemory held) {
     static Memory ofUsers(Limits limits) {
         return of(limits, limits.capacity(Limit.LARGE_REQUESTS), Limit.LARGE_REQUESTS, Limit.CONNECTION_MEMORY);
     }
@@ -22,7 +22,7 @@ record Memory(RequestMemory largeRequests, ConnectionMemory held) {
 
     private static Memory of(Limits limits, long largeBytes, Limit large, Limit held) {
         return new Memory(
-                new RequestMemory(largeBytes, limits.usage(large)),
+                new RequestMemoryPool(largeBytes, limits.usage(large)),
                 new ConnectionMemory(limits.capacity(held), limits.usage(held)));
     }
 }

@@ -42,15 +42,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final Shard shard;
     private final String clientId;
 
-    private final FrameCutter frames;
+    private final FrameDecoder frames;
     private final Alarm alarm;
     private final Ending onEnd;
     /// Hears why TLS or the login has failed, which lasts until an operator acts.
     private final Consumer<String> onRefusal;
 
-    private final ArrayDeque<Question<?>> unanswered = new ArrayDeque<>();
+    private final ArrayDeque<InFlightRequest<?>> unanswered = new ArrayDeque<>();
     /// What is asked before the connection is established, or while it logs in.
-    private final ArrayDeque<Question<?>> unsent = new ArrayDeque<>();
+    private final ArrayDeque<InFlightRequest<?>> unsent = new ArrayDeque<>();
     private final Credentials credentials;
     private boolean isReady;
     /// Whether it has ever been ready.
@@ -67,7 +67,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         void ended(PeerConnection connection, boolean broke);
     }
 
-    private record Question<R extends Message>(
+    private record InFlightRequest<R extends Message>(
             int correlationId,
             PeerRequest<R> request,
             List<ByteBuf> bytes,
@@ -88,7 +88,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.shard = shard;
         this.clientId = clientId;
 
-        this.frames = new FrameCutter(maxAnswerBytes, RecyclingAllocator.SHARED);
+        this.frames = new FrameDecoder(maxAnswerBytes, RecyclingAllocator.SHARED);
         this.onEnd = onEnd;
         this.alarm = new Alarm(shard, this::checkDeadlines);
     }
@@ -102,7 +102,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         if (isReady && shard.monotonicMs() >= logInAgainAtMs) {
             logIn();
         }
-        Question<R> question = question(request);
+        InFlightRequest<R> question = question(request);
         if (isReady) {
             send(question);
         } else if (ended) {
@@ -118,23 +118,23 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         if (ended) {
             return CompletableFuture.failedFuture(new PeerUnavailableException(peer, "closed the connection"));
         }
-        Question<R> question = question(request);
+        InFlightRequest<R> question = question(request);
         send(question);
         return question.answer();
     }
 
-    private <R extends Message> Question<R> question(PeerRequest<R> request) {
+    private <R extends Message> InFlightRequest<R> question(PeerRequest<R> request) {
         int correlationId = questions++;
         var answer = new CompletableFuture<R>();
         List<ByteBuf> bytes = encode(request, correlationId);
         long deadlineMs = shard.monotonicMs() + request.timeoutMs();
         alarm.ringBy(deadlineMs);
-        return new Question<>(correlationId, request, bytes, answer, deadlineMs);
+        return new InFlightRequest<>(correlationId, request, bytes, answer, deadlineMs);
     }
 
     private void checkDeadlines() {
         Stream.concat(unanswered.stream(), unsent.stream())
-                .min(Comparator.comparingLong(Question::deadlineMs))
+                .min(Comparator.comparingLong(InFlightRequest::deadlineMs))
                 .ifPresent(first -> {
                     if (first.deadlineMs() > shard.monotonicMs()) {
                         alarm.ringBy(first.deadlineMs());
@@ -169,7 +169,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return bytes;
     }
 
-    private void send(Question<?> question) {
+    private void send(InFlightRequest<?> question) {
         ChannelHandlerContext context = Objects.requireNonNull(established);
         unanswered.addLast(question);
         for (ByteBuf part : question.bytes()) {
@@ -192,7 +192,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         isReady = false;
         credentials
                 .login()
-                .map(login -> new PeerLogin(login, shard, this).run(peer.host()))
+                .map(login -> new SaslClientAuthenticator(login, shard, this).run(peer.host()))
                 .orElseGet(() -> CompletableFuture.completedFuture(0L))
                 .whenComplete((lifetimeMs, error) -> {
                     if (error == null) {
@@ -219,7 +219,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private static void drop(Question<?> question, PeerUnavailableException reason) {
+    private static void drop(InFlightRequest<?> question, PeerUnavailableException reason) {
         question.bytes().forEach(ByteBuf::release);
         question.answer().completeExceptionally(reason);
     }
@@ -246,7 +246,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private <R extends Message> void answer(@Nullable Question<R> question, ByteBuf frame) {
+    private <R extends Message> void answer(@Nullable InFlightRequest<R> question, ByteBuf frame) {
         if (question == null) {
             throw new MalformedMessageException("an answer without a request");
         }

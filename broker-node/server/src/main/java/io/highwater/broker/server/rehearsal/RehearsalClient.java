@@ -24,7 +24,7 @@ import java.util.function.ToIntFunction;
 
 /// Asks the nodes of a [Rehearsal] over their sockets, as any client would.
 final class RehearsalClient implements AutoCloseable {
-    static final int PATIENCE_MS = 60_000;
+    static final int TIMEOUT_MS = 60_000;
     static final int MAX_ANSWER_BYTES = 10_000_000;
     private static final int RETRY_MS = 10;
 
@@ -38,7 +38,7 @@ final class RehearsalClient implements AutoCloseable {
 
     <R extends Message> CompletableFuture<R> send(
             ApiKey key, int version, Message question, BiFunction<MessageReader, Short, R> reader) {
-        var request = new PeerRequest<>(key, (short) version, question, reader, PATIENCE_MS);
+        var request = new PeerRequest<>(key, (short) version, question, reader, TIMEOUT_MS);
         return connections.ask(loops.shards().first(), node, request).toCompletableFuture();
     }
 
@@ -51,7 +51,7 @@ final class RehearsalClient implements AutoCloseable {
         ask(
                 ApiKey.CREATE_TOPICS,
                 7,
-                new CreateTopicsRequest().timeoutMs(PATIENCE_MS).topics(List.of(topic)),
+                new CreateTopicsRequest().timeoutMs(TIMEOUT_MS).topics(List.of(topic)),
                 CreateTopicsResponse::read);
         var question = new MetadataRequest()
                 .allowAutoTopicCreation(false)
@@ -72,7 +72,7 @@ final class RehearsalClient implements AutoCloseable {
             if (error == ErrorCode.NONE) {
                 return answer;
             }
-            if (waitedMs > PATIENCE_MS) {
+            if (waitedMs > TIMEOUT_MS) {
                 throw new IllegalStateException("the node keeps answering " + error);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));

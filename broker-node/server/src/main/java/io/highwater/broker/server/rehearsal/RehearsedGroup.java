@@ -34,8 +34,8 @@ final class RehearsedGroup {
                 answer -> answer.coordinators().getFirst().errorCode());
         var join = new JoinGroupRequest()
                 .groupId(GROUP)
-                .sessionTimeoutMs(RehearsalClient.PATIENCE_MS)
-                .rebalanceTimeoutMs(RehearsalClient.PATIENCE_MS)
+                .sessionTimeoutMs(RehearsalClient.TIMEOUT_MS)
+                .rebalanceTimeoutMs(RehearsalClient.TIMEOUT_MS)
                 .protocolType(GROUP)
                 .protocols(List.of(new JoinGroupRequest.JoinGroupRequestProtocol().name(GROUP)));
         this.member = RehearsalClient.retry(

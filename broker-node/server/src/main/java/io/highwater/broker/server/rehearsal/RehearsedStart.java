@@ -44,7 +44,7 @@ final class RehearsedStart {
     private static ProduceRequest toEach(Uuid topic, ByteBuf batch) {
         return new ProduceRequest()
                 .acks((short) -1)
-                .timeoutMs(RehearsalClient.PATIENCE_MS)
+                .timeoutMs(RehearsalClient.TIMEOUT_MS)
                 .topicData(List.of(new ProduceRequest.TopicProduceData()
                         .topicId(topic)
                         .partitionData(IntStream.range(0, PARTITIONS)

@@ -87,7 +87,7 @@ final class RehearsedTraffic {
     private ProduceRequest produce(int partitions, int records) {
         return new ProduceRequest()
                 .acks(Partition.ACKS_ALL)
-                .timeoutMs(RehearsalClient.PATIENCE_MS)
+                .timeoutMs(RehearsalClient.TIMEOUT_MS)
                 .topicData(List.of(new ProduceRequest.TopicProduceData()
                         .topicId(topic)
                         .partitionData(IntStream.range(0, partitions)

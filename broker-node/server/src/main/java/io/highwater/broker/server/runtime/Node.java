@@ -2,10 +2,10 @@ package io.highwater.broker.server.runtime;
 
 import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TopicMetrics;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.partition.Partitions;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.runtime.shard.Shards;
 
 /// The parts of a running node that handlers work with.
@@ -20,10 +20,10 @@ import io.highwater.broker.server.runtime.shard.Shards;
 /// @param limits        how much clients may make the node hold
 public record Node(
         Shards shards,
-        ClusterMetadata metadata,
+        MetadataCache metadata,
         Partitions partitions,
-        Groups groups,
-        ClientQuotas quotas,
+        GroupCoordinatorService groups,
+        ClientQuotaManager quotas,
         TopicMetrics traffic,
         int fetchMaxBytes,
         Limits limits) {}

@@ -2,9 +2,9 @@ package io.highwater.broker.server.runtime;
 
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.TopicPartition;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.local.PartitionCloser;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -16,13 +16,13 @@ public final class RunningNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
     private static final long STOP_MS = 30_000;
 
-    private final ControllerHost controller;
+    private final QuorumController controller;
     private final PartitionCloser partitions;
-    private final Storage storage;
+    private final LogManager storage;
     private final LongSupplier brokerEpoch;
 
     public RunningNode(
-            ControllerHost controller, PartitionCloser partitions, Storage storage, LongSupplier brokerEpoch) {
+            QuorumController controller, PartitionCloser partitions, LogManager storage, LongSupplier brokerEpoch) {
         this.controller = controller;
         this.partitions = partitions;
         this.storage = storage;
@@ -36,7 +36,7 @@ public final class RunningNode implements AutoCloseable {
         Set<TopicPartition> unclean = partitions.closeAll();
         try {
             if (!controller.close()) {
-                unclean.add(Storage.METADATA);
+                unclean.add(LogManager.METADATA);
             }
             storage.markCleanShutdown(brokerEpoch.getAsLong(), unclean);
         } catch (DirectoryFaultException e) {

@@ -4,7 +4,7 @@
 /// | package | holds |
 /// |---|---|
 /// | `controller` | this node's part in the controller, and its membership in the cluster |
-/// | `upkeep` | retention, compaction, checkpoints, scrubbing and repair |
+/// | `maintenance` | retention, compaction, checkpoints, scrubbing and repair |
 /// | `local` | opens, closes and moves the partitions of this node |
 /// | `transaction` | transaction coordinators, markers |
 /// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, what clients may use |

@@ -49,17 +49,17 @@ import io.highwater.broker.server.api.transaction.InitProducerIdHandler;
 import io.highwater.broker.server.api.transaction.ListTransactionsHandler;
 import io.highwater.broker.server.api.transaction.WriteTxnMarkersHandler;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.controller.ControllerDuties;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
-import io.highwater.broker.server.runtime.controller.ProducerIds;
-import io.highwater.broker.server.runtime.controller.TopicCreation;
-import io.highwater.broker.server.runtime.local.DirectoryMoves;
-import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
+import io.highwater.broker.server.runtime.controller.AutoTopicCreationManager;
+import io.highwater.broker.server.runtime.controller.ProducerIdManager;
+import io.highwater.broker.server.runtime.controller.QuorumController;
+import io.highwater.broker.server.runtime.local.ReplicaAlterLogDirsManager;
+import io.highwater.broker.server.runtime.maintenance.CheckpointWriter;
+import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.storage.Storage;
-import io.highwater.broker.server.runtime.transaction.Enlistments;
-import io.highwater.broker.server.runtime.transaction.Transactions;
-import io.highwater.broker.server.runtime.upkeep.CheckpointWriter;
+import io.highwater.broker.server.runtime.storage.LogManager;
+import io.highwater.broker.server.runtime.transaction.AddPartitionsToTxnManager;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import io.highwater.broker.server.security.sasl.TokenSecret;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,19 +69,19 @@ import java.util.random.RandomGenerator;
 /// because it answers from the finished table.
 public record Apis(
         Node node,
-        Storage storage,
-        DirectoryMoves moves,
+        LogManager storage,
+        ReplicaAlterLogDirsManager moves,
         CheckpointWriter checkpoints,
-        ControllerHost host,
-        ControllerDuties duties,
+        QuorumController host,
+        ActiveControllerTasks controllerTasks,
         Background background,
         Controller controller,
         ConfigDescriptions configs,
         LocalFiles files,
-        TopicCreation creation,
-        ProducerIds producerIds,
-        Transactions transactions,
-        Enlistments enlistments,
+        AutoTopicCreationManager creation,
+        ProducerIdManager producerIds,
+        TransactionCoordinatorService transactions,
+        AddPartitionsToTxnManager addPartitionsManager,
         String clusterId,
         int nodeId,
         List<String> controllerListeners,
@@ -91,8 +91,8 @@ public record Apis(
         var all = new ArrayList<Handler<?, ?>>(dataAndGroups(fetching));
         all.addAll(ofTransactions());
         all.addAll(ShareApis.handlers(node));
-        all.addAll(Administration.handlers(this, partitionsPerPage));
-        all.addAll(BetweenNodes.handlers(this));
+        all.addAll(AdminApis.handlers(this, partitionsPerPage));
+        all.addAll(InterBrokerApis.handlers(this));
         return all;
     }
 
@@ -103,8 +103,8 @@ public record Apis(
         return all;
     }
 
-    QuorumAnswers quorumAnswers() {
-        return new QuorumAnswers(host.quorum(), clusterId, nodeId);
+    RaftRequestHandler quorumAnswers() {
+        return new RaftRequestHandler(host.quorum(), clusterId, nodeId);
     }
 
     private List<Handler<?, ?>> ofTransactions() {
@@ -113,7 +113,7 @@ public record Apis(
                 new AddPartitionsToTxnHandler(transactions, node.metadata()),
                 new AddOffsetsToTxnHandler(transactions, node.groups(), creation),
                 new TxnOffsetCommitHandler(
-                        new OffsetCommitHandler(node.groups(), node.metadata()), node.groups(), enlistments),
+                        new OffsetCommitHandler(node.groups(), node.metadata()), node.groups(), addPartitionsManager),
                 new EndTxnHandler(transactions),
                 new WriteTxnMarkersHandler(transactions.markers()),
                 new DescribeTransactionsHandler(transactions),
@@ -123,7 +123,7 @@ public record Apis(
     private List<Handler<?, ?>> dataAndGroups(FetchHandler.Settings fetching) {
         var loggers = new BrokerLoggers(nodeId);
         return List.of(
-                new ProduceHandler(node, enlistments),
+                new ProduceHandler(node, addPartitionsManager),
                 new MetadataLogFetchHandler(new FetchHandler(node, fetching, random), quorumAnswers()),
                 new ListOffsetsHandler(node),
                 new MetadataHandler(node.metadata(), creation, clusterId, nodeId),

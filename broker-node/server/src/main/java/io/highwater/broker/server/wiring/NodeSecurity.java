@@ -12,8 +12,8 @@ import io.highwater.broker.server.logging.DenialLog;
 import io.highwater.broker.server.metrics.MetricRegistry;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.net.Credentials;
-import io.highwater.broker.server.net.Entrance;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.net.ListenerSecurity;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.quorum.FormattedUsers;
 import io.highwater.broker.server.security.Authorizer;
@@ -48,7 +48,7 @@ public final class NodeSecurity implements AutoCloseable {
     private final List<MetadataRecord> firstUsers;
     private final SecurityImage ofNewCluster;
     private final Map<String, Tls> tls = new HashMap<>();
-    private final Map<String, Entrance> entrances = new HashMap<>();
+    private final Map<String, ListenerSecurity> listenerSecurities = new HashMap<>();
     private final Credentials forBrokers;
     private final Credentials forControllers;
     private final DenialLog denials;
@@ -67,9 +67,9 @@ public final class NodeSecurity implements AutoCloseable {
         this.ofNewCluster = MetadataImage.EMPTY.apply(firstUsers).security();
         for (Endpoint endpoint : config.allListeners()) {
             ListenerConfig listener = config.listener(endpoint.listener());
-            entrances.put(
+            listenerSecurities.put(
                     listener.name(),
-                    new Entrance(
+                    new ListenerSecurity(
                             tls(listener, true),
                             listener.protocol().usesSasl()
                                     ? Optional.of(Mechanisms.of(listener, this::users))
@@ -106,7 +106,7 @@ public final class NodeSecurity implements AutoCloseable {
             return new Credentials.Login(
                     mechanism, host -> Mechanisms.provers(listener, mechanism).apply(host));
         }
-        if (entrances.containsKey(listener.name())
+        if (listenerSecurities.containsKey(listener.name())
                 && !listener.get(Settings.SASL_ENABLED_MECHANISMS).contains(mechanism)) {
             throw listener.unusable(
                     "%s = %s is not among sasl.enabled.mechanisms".formatted(setting.name(), mechanism));
@@ -162,21 +162,21 @@ public final class NodeSecurity implements AutoCloseable {
                 (double) certificate.getNotAfter().toInstant().getEpochSecond());
     }
 
-    public Entrance entrance(String listener) {
-        return Objects.requireNonNull(entrances.get(listener));
+    public ListenerSecurity listenerSecurity(String listener) {
+        return Objects.requireNonNull(listenerSecurities.get(listener));
     }
 
     public Credentials credentialsFor(Peer.Role role) {
         return role == Peer.Role.BROKER ? forBrokers : forControllers;
     }
 
-    public Authorizer authorizer(ClusterMetadata metadata) {
+    public Authorizer authorizer(MetadataCache metadata) {
         return new Authorizer(config, metadata::image, denials);
     }
 
     /// Takes credentials and dynamic settings from the metadata from now on.
     @SuppressWarnings("FutureReturnValueIgnored") // it ends with its executor
-    public void follow(ClusterMetadata metadata) {
+    public void follow(MetadataCache metadata) {
         image = metadata::lastKnown;
         if (config.isSecured()) {
             refresh();
@@ -189,8 +189,8 @@ public final class NodeSecurity implements AutoCloseable {
     private void refresh() {
         Map<String, String> dynamic = image.get().config(ConfigResource.broker(config.get(Settings.NODE_ID)));
         tls.values().forEach(listener -> listener.refresh(dynamic));
-        entrances.values().stream()
-                .flatMap(entrance -> entrance.sasl().stream())
+        listenerSecurities.values().stream()
+                .flatMap(listenerSecurity -> listenerSecurity.sasl().stream())
                 .forEach(mechanisms -> mechanisms.byName().values().forEach(Mechanism::refresh));
     }
 

@@ -15,19 +15,19 @@ import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.MetricRegistry;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.cluster.LiveSettings;
-import io.highwater.broker.server.runtime.controller.Membership;
+import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.BrokerLifecycleManager;
 import io.highwater.broker.server.runtime.controller.QuorumSetup;
 import io.highwater.broker.server.runtime.controller.Registration;
 import io.highwater.broker.server.runtime.group.ConsumerGroups;
+import io.highwater.broker.server.runtime.maintenance.CompactionSetup;
+import io.highwater.broker.server.runtime.maintenance.LogMaintenance;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.quota.QuotaSettings;
-import io.highwater.broker.server.runtime.replication.ReplicaFetchers;
+import io.highwater.broker.server.runtime.replication.ReplicaFetcherManager;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.transaction.TransactionSetup;
-import io.highwater.broker.server.runtime.upkeep.CompactionSetup;
-import io.highwater.broker.server.runtime.upkeep.Upkeep;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.util.HashMap;
@@ -86,8 +86,8 @@ public record NodeSettings(BrokerConfig config) {
                 nodeId, configured, addresses, raft, config.get(Settings.METADATA_BYTES_BETWEEN_SNAPSHOTS));
     }
 
-    public Membership.Settings membership() {
-        return new Membership.Settings(
+    public BrokerLifecycleManager.Settings membership() {
+        return new BrokerLifecycleManager.Settings(
                 config.get(Settings.BROKER_HEARTBEAT_INTERVAL_MS), config.get(Settings.BROKER_SESSION_TIMEOUT_MS));
     }
 
@@ -103,7 +103,7 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.OFFSETS_RETENTION_CHECK_MS));
     }
 
-    public ConsumerGroups consumerGroups(ClusterMetadata metadata, LiveSettings live) {
+    public ConsumerGroups consumerGroups(MetadataCache metadata, DynamicBrokerConfig live) {
         var fixed = new ConsumerSettings(
                 config.get(Settings.CONSUMER_SESSION_TIMEOUT_MS.ofBroker()),
                 config.get(Settings.CONSUMER_HEARTBEAT_INTERVAL_MS.ofBroker()),
@@ -145,7 +145,7 @@ public record NodeSettings(BrokerConfig config) {
         return config.written(setting.name()).isPresent() ? config.get(setting) : -1;
     }
 
-    public TransactionSetup transactions(LiveSettings live, Limits limits) {
+    public TransactionSetup transactions(DynamicBrokerConfig live, Limits limits) {
         long maxBytes = limits.capacity(Limit.TRANSACTIONAL_IDS);
         return new TransactionSetup(
                 config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS),
@@ -194,7 +194,7 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.CONTROLLER_QUOTA_WINDOW_SECONDS));
     }
 
-    public FetchHandler.Settings fetching(LiveSettings live) {
+    public FetchHandler.Settings fetching(DynamicBrokerConfig live) {
         return new FetchHandler.Settings(
                 config.get(Settings.NODE_ID),
                 config.get(Settings.FETCH_SESSION_SLOTS),
@@ -202,8 +202,8 @@ public record NodeSettings(BrokerConfig config) {
                 new ReplicationThrottle(() -> live.get(Settings.LEADER_THROTTLED_RATE)));
     }
 
-    public ReplicaFetchers.Settings replicaFetchers() {
-        return new ReplicaFetchers.Settings(
+    public ReplicaFetcherManager.Settings replicaFetchers() {
+        return new ReplicaFetcherManager.Settings(
                 config.get(Settings.NODE_ID),
                 config.get(Settings.REPLICA_FETCH_WAIT_MAX_MS),
                 config.get(Settings.REPLICA_FETCH_MAX_BYTES),
@@ -211,8 +211,8 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.REPLICA_FETCH_BACKOFF_MS));
     }
 
-    public Upkeep.Settings upkeep(LiveSettings live) {
-        return new Upkeep.Settings(
+    public LogMaintenance.Settings upkeep(DynamicBrokerConfig live) {
+        return new LogMaintenance.Settings(
                 config.get(Settings.LOG_RETENTION_CHECK_INTERVAL_MS),
                 config.get(Settings.PRODUCER_ID_EXPIRATION_CHECK_MS),
                 () -> live.get(Settings.PRODUCER_ID_EXPIRATION_MS),
@@ -222,7 +222,7 @@ public record NodeSettings(BrokerConfig config) {
     }
 
     /// As it is now: the cleaner's settings may change while the node runs.
-    private static CompactionSetup compaction(LiveSettings live) {
+    private static CompactionSetup compaction(DynamicBrokerConfig live) {
         return new CompactionSetup(
                 live.get(Settings.CLEANER_THREADS),
                 live.get(Settings.CLEANER_IO_MAX_BYTES),

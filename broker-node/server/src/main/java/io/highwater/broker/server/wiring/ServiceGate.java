@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.RefusedRequestException;
 import io.highwater.broker.server.api.Reply;
-import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.Set;
@@ -83,7 +83,9 @@ public final class ServiceGate implements Dispatcher.Releasing {
             var reader = new MessageReader(frame);
             RequestHeader.read(reader, ApiKey.FETCH.requestHeaderVersion(version));
             FetchRequest fetch = FetchRequest.read(reader, version);
-            return QuorumAnswers.isForQuorum(fetch) || fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0;
+            return RaftRequestHandler.isForQuorum(fetch)
+                    || fetch.replicaState().replicaId() >= 0
+                    || fetch.replicaId() >= 0;
         } catch (MalformedMessageException _) {
             return false;
         }

@@ -26,7 +26,7 @@ class ConnectionTest {
 
     private final List<CompletableFuture<Reply>> replies = new ArrayList<>();
     private final ManualShard shard = new ManualShard();
-    private final RequestMemory memory = new RequestMemory(LARGE_BYTES, Usage.UNWATCHED);
+    private final RequestMemoryPool memory = new RequestMemoryPool(LARGE_BYTES, Usage.UNWATCHED);
     private final EmbeddedChannel channel = channel((_, _) -> {
         replies.add(new CompletableFuture<>());
         return replies.getLast();
@@ -39,8 +39,8 @@ class ConnectionTest {
                 dispatcher,
                 new ConnectionSettings(LARGE_BYTES, 10, -1),
                 new NetworkMetrics(new MetricRegistry()),
-                new FrameCutter(LARGE_BYTES, Unpooled.buffer().alloc()),
-                new Holdings(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
+                new FrameDecoder(LARGE_BYTES, Unpooled.buffer().alloc()),
+                new BufferAccounting(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
                 () -> {}));
     }
 

@@ -10,9 +10,9 @@ import io.highwater.broker.protocol.message.AlterReplicaLogDirsResponse.AlterRep
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.PartitionQuestions;
+import io.highwater.broker.server.api.PartitionQueries;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.local.DirectoryMoves;
+import io.highwater.broker.server.runtime.local.ReplicaAlterLogDirsManager;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
@@ -24,9 +24,9 @@ public final class AlterReplicaLogDirsHandler
             Api.of(ApiKey.ALTER_REPLICA_LOG_DIRS, 1, 2, AlterReplicaLogDirsRequest::read);
 
     private final Node node;
-    private final DirectoryMoves moves;
+    private final ReplicaAlterLogDirsManager moves;
 
-    public AlterReplicaLogDirsHandler(Node node, DirectoryMoves moves) {
+    public AlterReplicaLogDirsHandler(Node node, ReplicaAlterLogDirsManager moves) {
         this.node = node;
         this.moves = moves;
     }
@@ -38,7 +38,7 @@ public final class AlterReplicaLogDirsHandler
 
     @Override
     public CompletionStage<AlterReplicaLogDirsResponse> handle(Call call, AlterReplicaLogDirsRequest request) {
-        var questions = new PartitionQuestions<String>();
+        var questions = new PartitionQueries<String>();
         request.dirs()
                 .forEach(directory -> directory.topics().forEach(topic -> {
                     questions.topic(topic.name());

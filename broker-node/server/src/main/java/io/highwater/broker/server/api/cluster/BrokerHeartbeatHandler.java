@@ -6,11 +6,11 @@ import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.controller.ControllerDuties;
+import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
 import java.util.concurrent.CompletionStage;
 
 /// Takes note that a broker is alive, and minds the connection that says so.
-public record BrokerHeartbeatHandler(ControllerDuties duties)
+public record BrokerHeartbeatHandler(ActiveControllerTasks controllerTasks)
         implements Handler<BrokerHeartbeatRequest, BrokerHeartbeatResponse> {
     private static final Api<BrokerHeartbeatRequest, BrokerHeartbeatResponse> API =
             Api.of(ApiKey.BROKER_HEARTBEAT, 0, 2, BrokerHeartbeatRequest::read);
@@ -27,7 +27,7 @@ public record BrokerHeartbeatHandler(ControllerDuties duties)
 
     @Override
     public CompletionStage<BrokerHeartbeatResponse> handle(Call call, BrokerHeartbeatRequest request) {
-        return duties.heartbeat(
+        return controllerTasks.heartbeat(
                 request, call.connection().id(), call.connection().closed());
     }
 }

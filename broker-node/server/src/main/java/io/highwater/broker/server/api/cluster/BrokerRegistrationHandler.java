@@ -7,12 +7,12 @@ import io.highwater.broker.protocol.message.BrokerRegistrationResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.controller.ControllerDuties;
+import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Takes a broker into the cluster, if it belongs to it.
-public record BrokerRegistrationHandler(ControllerDuties duties, String clusterId)
+public record BrokerRegistrationHandler(ActiveControllerTasks controllerTasks, String clusterId)
         implements Handler<BrokerRegistrationRequest, BrokerRegistrationResponse> {
     private static final Api<BrokerRegistrationRequest, BrokerRegistrationResponse> API =
             Api.of(ApiKey.BROKER_REGISTRATION, 0, 4, BrokerRegistrationRequest::read);
@@ -30,7 +30,7 @@ public record BrokerRegistrationHandler(ControllerDuties duties, String clusterI
     @Override
     public CompletionStage<BrokerRegistrationResponse> handle(Call call, BrokerRegistrationRequest request) {
         return request.clusterId().equals(clusterId)
-                ? duties.register(request)
+                ? controllerTasks.register(request)
                 : CompletableFuture.completedFuture(
                         new BrokerRegistrationResponse().errorCode(call.code(ErrorCode.INCONSISTENT_CLUSTER_ID)));
     }

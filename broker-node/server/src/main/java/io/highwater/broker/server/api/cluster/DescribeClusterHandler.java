@@ -10,7 +10,7 @@ import io.highwater.broker.protocol.message.DescribeClusterResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final Quorum quorum;
     private final List<String> controllerListeners;
     private final String clusterId;
@@ -32,7 +32,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
 
     /// @param controllerListeners where the controller is asked, not a broker
     public DescribeClusterHandler(
-            ClusterMetadata metadata, Quorum quorum, List<String> controllerListeners, String clusterId, int nodeId) {
+            MetadataCache metadata, Quorum quorum, List<String> controllerListeners, String clusterId, int nodeId) {
         this.quorum = quorum;
         this.controllerListeners = List.copyOf(controllerListeners);
         this.metadata = metadata;

@@ -14,7 +14,7 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +33,9 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
             Api.of(ApiKey.DESCRIBE_LOG_DIRS, 1, 5, DescribeLogDirsRequest::read);
 
     private final Node node;
-    private final Storage storage;
+    private final LogManager storage;
 
-    public DescribeLogDirsHandler(Node node, Storage storage) {
+    public DescribeLogDirsHandler(Node node, LogManager storage) {
         this.node = node;
         this.storage = storage;
     }

@@ -14,7 +14,7 @@ import io.highwater.broker.protocol.message.DescribeProducersResponse.TopicRespo
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.PartitionQuestions;
+import io.highwater.broker.server.api.PartitionQueries;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ public final class DescribeProducersHandler implements Handler<DescribeProducers
 
     @Override
     public CompletionStage<DescribeProducersResponse> handle(Call call, DescribeProducersRequest request) {
-        var questions = new PartitionQuestions<Integer>();
+        var questions = new PartitionQueries<Integer>();
         var seen = new HashSet<TopicPartition>();
         request.topics().forEach(topic -> {
             questions.topic(topic.name());

@@ -12,11 +12,11 @@ import io.highwater.broker.protocol.message.FindCoordinatorResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.TopicCreation;
-import io.highwater.broker.server.runtime.coordinator.Coordinators;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.AutoTopicCreationManager;
+import io.highwater.broker.server.runtime.coordinator.CoordinatorRuntime;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,13 +39,16 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
     /// Group, topic id and partition.
     private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
 
-    private final ClusterMetadata metadata;
-    private final TopicCreation creation;
-    private final Groups groups;
-    private final Transactions transactions;
+    private final MetadataCache metadata;
+    private final AutoTopicCreationManager creation;
+    private final GroupCoordinatorService groups;
+    private final TransactionCoordinatorService transactions;
 
     public FindCoordinatorHandler(
-            ClusterMetadata metadata, TopicCreation creation, Groups groups, Transactions transactions) {
+            MetadataCache metadata,
+            AutoTopicCreationManager creation,
+            GroupCoordinatorService groups,
+            TransactionCoordinatorService transactions) {
         this.metadata = metadata;
         this.creation = creation;
         this.groups = groups;
@@ -71,7 +74,7 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
             // The cluster is being upgraded, and its older brokers answer the same.
             return refuse(call, keys, ErrorCode.UNSUPPORTED_VERSION);
         }
-        Coordinators<?> kind = request.keyType() == GROUP ? groups.coordinators() : transactions.coordinators();
+        CoordinatorRuntime<?> kind = request.keyType() == GROUP ? groups.coordinators() : transactions.coordinators();
         ResourceType type = request.keyType() == GROUP ? ResourceType.GROUP : ResourceType.TRANSACTIONAL_ID;
         ErrorCode denied = request.keyType() == GROUP
                 ? ErrorCode.GROUP_AUTHORIZATION_FAILED
@@ -99,7 +102,7 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
         if (!keys.stream().allMatch(SHARE_KEY.asMatchPredicate())) {
             return refuse(call, keys, ErrorCode.INVALID_REQUEST);
         }
-        Coordinators<?> kind = groups.shareGroups().states().coordinators();
+        CoordinatorRuntime<?> kind = groups.shareGroups().states().coordinators();
         return creation.ensure(kind.topic())
                 .thenApply(_ -> respond(call, keys, key -> coordinator(call, key, kind.nodeOf(key))));
     }

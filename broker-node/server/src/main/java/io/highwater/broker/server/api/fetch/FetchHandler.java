@@ -30,11 +30,11 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
 
     private final Node node;
     /// One for each shard, by its id.
-    private final List<FetchSessions> sessions;
+    private final List<FetchSessionCache> sessions;
     /// As above, for the nodes that follow this one.
     private final List<ReplicaSessions> replicas;
 
-    private final Racks racks;
+    private final RackAwareReplicaSelector racks;
     private final boolean toNearest;
 
     /// How consumers and followers are served.
@@ -47,13 +47,13 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
 
     public FetchHandler(Node node, Settings settings, RandomGenerator random) {
         this.node = node;
-        this.racks = new Racks(node.metadata(), settings.nodeId());
+        this.racks = new RackAwareReplicaSelector(node.metadata(), settings.nodeId());
         this.toNearest = settings.toNearest();
         int shards = node.shards().all().size();
         Budget ofConsumers = node.limits().budget(Limit.FETCH_SESSIONS);
         Budget ofFollowers = node.limits().budget(Limit.REPLICA_SESSIONS);
         this.sessions = node.shards().all().stream()
-                .map(shard -> new FetchSessions(
+                .map(shard -> new FetchSessionCache(
                         shard::run, Math.ceilDiv(settings.sessionSlots(), shards), ofConsumers, random))
                 .toList();
         this.replicas = node.shards().all().stream()
@@ -75,16 +75,16 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
         if (request.replicaState().replicaId() >= 0) {
             return replicas.get(call.shard().id()).fetch(call, request);
         }
-        FetchSessions.Context context = sessions.get(call.shard().id())
+        FetchSessionCache.Context context = sessions.get(call.shard().id())
                 .begin(
                         request,
                         call.version(),
-                        new FetchSessions.Reader(call.user(), key -> mayRead(call, key)),
+                        new FetchSessionCache.Reader(call.user(), key -> mayRead(call, key)),
                         call.shard().monotonicMs());
         if (context.error() != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(new FetchResponse().errorCode(call.code(context.error())));
         }
-        return new FetchOperation(node, call, request, context, racks, toNearest ? request.rackId() : "").start();
+        return new DelayedFetch(node, call, request, context, racks, toNearest ? request.rackId() : "").start();
     }
 
     private boolean mayRead(Call call, FetchTarget.Key key) {

@@ -8,13 +8,13 @@ import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
+import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Tells replicas of the metadata log, which the quorum serves, from all other clients that fetch.
-public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> others, QuorumAnswers quorum)
+public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> others, RaftRequestHandler quorum)
         implements Handler<FetchRequest, FetchResponse> {
     private static final short FIRST_WITH_ENDPOINTS = 16;
 
@@ -25,7 +25,7 @@ public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> other
 
     @Override
     public CompletionStage<FetchResponse> handle(Call call, FetchRequest request) {
-        if (!QuorumAnswers.isForQuorum(request)) {
+        if (!RaftRequestHandler.isForQuorum(request)) {
             return others.handle(call, request);
         }
         return call.rights().allow(CLUSTER_ACTION)

@@ -15,7 +15,7 @@ import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.partition.ReplicaWatch;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Alarm;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
 /// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
-/// also waits for the rest of the producers' requests: see [Linger] and [AnswerTime]. A new high watermark and records
-/// that no request waits for go with the next answer.
+/// also waits for the rest of the producers' requests: see [Linger] and [ReplicaFetchTimer]. A new high watermark and
+/// records that no request waits for go with the next answer.
 ///
 /// Thread-safety: owned by the shard of the connection; partitions report from theirs.
 /// Source: KIP-227 (sessions), KIP-903 (broker epochs).
@@ -47,7 +47,7 @@ final class ReplicaSession {
     private final Alarm alarm;
     private final Linger linger = new Linger();
     private final ReplicationThrottle throttle;
-    private final Trickle trickle;
+    private final SmallFetchThrottle smallFetches;
     private final int id;
     private final int replica;
     private final int newsWaitMs;
@@ -71,9 +71,9 @@ final class ReplicaSession {
         final boolean full;
         final int maxBytes;
         final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
-        final AnswerTime time;
+        final ReplicaFetchTimer time;
 
-        Fetch(Call call, FetchRequest request, boolean full, AnswerTime time) {
+        Fetch(Call call, FetchRequest request, boolean full, ReplicaFetchTimer time) {
             this.time = time;
             this.call = call;
             this.full = full;
@@ -81,10 +81,16 @@ final class ReplicaSession {
         }
     }
 
-    ReplicaSession(Node node, Shard shard, FetchHandler.Settings settings, Trickle trickle, int id, int replica) {
-        this.trickle = trickle;
+    ReplicaSession(
+            Node node,
+            Shard shard,
+            FetchHandler.Settings settings,
+            SmallFetchThrottle smallFetches,
+            int id,
+            int replica) {
+        this.smallFetches = smallFetches;
         this.throttle = settings.throttle();
-        this.newsWaitMs = settings.toNearest() ? AnswerTime.NEWS_FOR_READERS_MS : AnswerTime.NEWS_MS;
+        this.newsWaitMs = settings.toNearest() ? ReplicaFetchTimer.NEWS_FOR_READERS_MS : ReplicaFetchTimer.NEWS_MS;
         this.node = node;
         this.shard = shard;
         this.alarm = new Alarm(shard, this::readAgain);
@@ -133,7 +139,7 @@ final class ReplicaSession {
         /// Whether there may be records that the follower has to wait for, so as not to take more than its share.
         boolean isWithheld;
         boolean isThrottled;
-        /// Whether records were read that go out by the [Trickle].
+        /// Whether records were read that go out by the [SmallFetchThrottle].
         boolean trickles;
         /// Whether a request waits for the records that were read.
         boolean isAwaited;
@@ -199,7 +205,7 @@ final class ReplicaSession {
             topic.partitions()
                     .forEach(partition -> forget(new FetchTarget.Key(topic.topic(), topic.topicId(), partition)));
         }
-        var time = AnswerTime.of(
+        var time = ReplicaFetchTimer.of(
                 shard.monotonicMs(), request.maxWaitMs(), !request.topics().isEmpty(), newsWaitMs);
         var fetch = new Fetch(call, request, full, time);
         current = fetch;
@@ -258,7 +264,7 @@ final class ReplicaSession {
         }
         List<Followed> looked = new ArrayList<>(due);
         var budget = new ReadBudget(node.shards(), fetch.maxBytes);
-        Gather.gatherInTurns(shard, looked, this::owner, entry -> readOne(entry, budget))
+        ScatterGather.gatherInTurns(shard, looked, this::owner, entry -> readOne(entry, budget))
                 .whenComplete((outcomes, error) -> {
                     if (error == null) {
                         judge(fetch, looked, outcomes);
@@ -307,8 +313,9 @@ final class ReplicaSession {
         if (!entry.isWithheld) {
             budget.spend(partition, outcome);
         }
-        entry.trickles =
-                !entry.isWithheld && outcome.sizeInBytes() > 0 && Trickle.applies(partition, replica, maxBytes);
+        entry.trickles = !entry.isWithheld
+                && outcome.sizeInBytes() > 0
+                && SmallFetchThrottle.applies(partition, replica, maxBytes);
         if (entry.isNew && outcome.error() == ErrorCode.NONE) {
             partition.fetches().watch(entry);
             entry.watched = partition;
@@ -318,7 +325,7 @@ final class ReplicaSession {
 
     private void judge(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         long nowMs = shard.monotonicMs();
-        var finding = followed.isEmpty() ? AnswerTime.Finding.URGENT : AnswerTime.Finding.NOTHING;
+        var finding = followed.isEmpty() ? ReplicaFetchTimer.Finding.URGENT : ReplicaFetchTimer.Finding.NOTHING;
         boolean isWithheld = false;
         for (int index = 0; index < outcomes.size(); index++) {
             Followed entry = looked.get(index);
@@ -330,7 +337,7 @@ final class ReplicaSession {
         long dueMs = fetch.time.dueMs(
                 finding,
                 lingers ? linger.untilMs() : nowMs,
-                isWithheld ? nowMs + throttle.waitMs(nowMs) : AnswerTime.NEVER,
+                isWithheld ? nowMs + throttle.waitMs(nowMs) : ReplicaFetchTimer.NEVER,
                 nowMs);
         if (dueMs == nowMs) {
             answer(fetch, looked, outcomes);
@@ -355,11 +362,11 @@ final class ReplicaSession {
         }
     }
 
-    private static AnswerTime.Finding finding(Followed entry, ReadOutcome outcome) {
+    private static ReplicaFetchTimer.Finding finding(Followed entry, ReadOutcome outcome) {
         if (hasFailed(outcome) || (entry.isAwaited && outcome.sizeInBytes() > 0) || hasDeleted(entry, outcome)) {
-            return AnswerTime.Finding.URGENT;
+            return ReplicaFetchTimer.Finding.URGENT;
         }
-        return isNews(entry, outcome) ? AnswerTime.Finding.NEWS : AnswerTime.Finding.NOTHING;
+        return isNews(entry, outcome) ? ReplicaFetchTimer.Finding.NEWS : ReplicaFetchTimer.Finding.NOTHING;
     }
 
     private static boolean hasFailed(ReadOutcome outcome) {
@@ -401,7 +408,7 @@ final class ReplicaSession {
         FetchResponse response = respond(fetch, looked, outcomes);
         for (Followed entry : looked) {
             if (entry.trickles) {
-                trickle.pass(() -> fetch.response.complete(response));
+                smallFetches.pass(() -> fetch.response.complete(response));
                 return;
             }
         }

@@ -29,7 +29,7 @@ final class ReplicaSessions {
     private final Node node;
     private final Shard shard;
     private final FetchHandler.Settings settings;
-    private final Trickle trickle;
+    private final SmallFetchThrottle smallFetches;
     private final Budget budget;
     private final RandomGenerator random;
     private final SequencedMap<Integer, Kept> sessions = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ final class ReplicaSessions {
         this.settings = settings;
         this.node = node;
         this.shard = shard;
-        this.trickle = new Trickle(shard);
+        this.smallFetches = new SmallFetchThrottle(shard);
         this.budget = budget;
         this.random = random;
     }
@@ -63,7 +63,7 @@ final class ReplicaSessions {
         int replica = request.replicaState().replicaId();
         boolean isFirst = request.sessionEpoch() == FIRST_EPOCH;
         Kept kept = isFirst ? begin(replica, request.sessionId()) : sessions.get(request.sessionId());
-        List<FetchTarget> targets = FetchSessions.targets(request);
+        List<FetchTarget> targets = FetchSessionCache.targets(request);
         if (kept == null || kept.session.replica() != replica || !resize(kept, kept.session.sizeWith(targets))) {
             return CompletableFuture.completedFuture(
                     new FetchResponse().errorCode(call.code(ErrorCode.FETCH_SESSION_ID_NOT_FOUND)));
@@ -84,7 +84,7 @@ final class ReplicaSessions {
         int id = random.nextInt(1, Integer.MAX_VALUE);
         // Ids that no broker has share one part, so that they leave room for the real followers.
         String owner = node.metadata().image().brokers().containsKey(replica) ? "node " + replica : "unknown nodes";
-        var kept = new Kept(id, new ReplicaSession(node, shard, settings, trickle, id, replica), owner);
+        var kept = new Kept(id, new ReplicaSession(node, shard, settings, smallFetches, id, replica), owner);
         Kept namesake = sessions.get(id);
         if (namesake != null) {
             end(namesake);
@@ -95,7 +95,8 @@ final class ReplicaSessions {
 
     /// A follower without room loses its oldest sessions, and this one if that is not enough.
     private boolean resize(Kept kept, int partitions) {
-        long growth = FetchSessions.SESSION_BYTES + (long) FetchSessions.PARTITION_BYTES * partitions - kept.bytes;
+        long growth =
+                FetchSessionCache.SESSION_BYTES + (long) FetchSessionCache.PARTITION_BYTES * partitions - kept.bytes;
         if (growth == 0) {
             return true;
         }

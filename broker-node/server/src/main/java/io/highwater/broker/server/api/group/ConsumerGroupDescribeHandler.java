@@ -13,8 +13,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -25,9 +25,9 @@ public final class ConsumerGroupDescribeHandler
     private static final Api<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> API =
             Api.of(ApiKey.CONSUMER_GROUP_DESCRIBE, 0, 1, ConsumerGroupDescribeRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public ConsumerGroupDescribeHandler(Groups groups) {
+    public ConsumerGroupDescribeHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 
@@ -38,7 +38,7 @@ public final class ConsumerGroupDescribeHandler
 
     @Override
     public CompletionStage<ConsumerGroupDescribeResponse> handle(Call call, ConsumerGroupDescribeRequest request) {
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         Entries.once(request.groupIds(), id -> id),
                         _ -> call.shard(),

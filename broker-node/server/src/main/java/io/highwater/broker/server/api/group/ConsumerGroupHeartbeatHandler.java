@@ -16,7 +16,7 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.ClientPattern;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.shard.Background;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +34,12 @@ public final class ConsumerGroupHeartbeatHandler
             Api.of(ApiKey.CONSUMER_GROUP_HEARTBEAT, 0, 1, ConsumerGroupHeartbeatRequest::read);
     private static final long COMPLAINT_MS = 10_000;
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
     private final Background background;
     private final RegexSearches searches;
     private volatile long nextComplaintMs = Long.MIN_VALUE;
 
-    public ConsumerGroupHeartbeatHandler(Groups groups, Background background) {
+    public ConsumerGroupHeartbeatHandler(GroupCoordinatorService groups, Background background) {
         this.groups = groups;
         this.background = background;
         this.searches = new RegexSearches(groups, background);

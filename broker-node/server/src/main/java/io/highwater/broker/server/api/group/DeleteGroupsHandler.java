@@ -10,8 +10,8 @@ import io.highwater.broker.protocol.message.DeleteGroupsResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,9 +22,9 @@ public final class DeleteGroupsHandler implements Handler<DeleteGroupsRequest, D
     private static final Api<DeleteGroupsRequest, DeleteGroupsResponse> API =
             Api.of(ApiKey.DELETE_GROUPS, 0, 3, DeleteGroupsRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public DeleteGroupsHandler(Groups groups) {
+    public DeleteGroupsHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 
@@ -36,7 +36,7 @@ public final class DeleteGroupsHandler implements Handler<DeleteGroupsRequest, D
     @Override
     public CompletionStage<DeleteGroupsResponse> handle(Call call, DeleteGroupsRequest request) {
         List<String> groupIds = request.groupsNames().stream().distinct().toList();
-        return Gather.gather(call.shard(), groupIds, _ -> call.shard(), groupId -> delete(call, groupId))
+        return ScatterGather.gather(call.shard(), groupIds, _ -> call.shard(), groupId -> delete(call, groupId))
                 .thenApply(DeleteGroupsHandler::merge);
     }
 

@@ -12,8 +12,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -22,9 +22,9 @@ public final class DescribeGroupsHandler implements Handler<DescribeGroupsReques
     private static final Api<DescribeGroupsRequest, DescribeGroupsResponse> API =
             Api.of(ApiKey.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public DescribeGroupsHandler(Groups groups) {
+    public DescribeGroupsHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 
@@ -35,7 +35,7 @@ public final class DescribeGroupsHandler implements Handler<DescribeGroupsReques
 
     @Override
     public CompletionStage<DescribeGroupsResponse> handle(Call call, DescribeGroupsRequest request) {
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         Entries.once(request.groups(), id -> id),
                         _ -> call.shard(),

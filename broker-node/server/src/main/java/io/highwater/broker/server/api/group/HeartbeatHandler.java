@@ -6,7 +6,7 @@ import io.highwater.broker.protocol.message.HeartbeatResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
 /// A member says that it lives, and hears whether the group rebalances.
@@ -14,9 +14,9 @@ public final class HeartbeatHandler implements Handler<HeartbeatRequest, Heartbe
     private static final Api<HeartbeatRequest, HeartbeatResponse> API =
             Api.of(ApiKey.HEARTBEAT, 0, 4, HeartbeatRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public HeartbeatHandler(Groups groups) {
+    public HeartbeatHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 

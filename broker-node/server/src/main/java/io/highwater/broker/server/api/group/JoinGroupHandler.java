@@ -6,7 +6,7 @@ import io.highwater.broker.protocol.message.JoinGroupResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
 /// A member joins its group, or joins again because the group rebalances.
@@ -14,9 +14,9 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequest, JoinGro
     private static final Api<JoinGroupRequest, JoinGroupResponse> API =
             Api.of(ApiKey.JOIN_GROUP, 0, 9, JoinGroupRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public JoinGroupHandler(Groups groups) {
+    public JoinGroupHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 

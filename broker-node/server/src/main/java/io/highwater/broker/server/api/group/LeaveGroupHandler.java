@@ -6,7 +6,7 @@ import io.highwater.broker.protocol.message.LeaveGroupResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
 /// Members leave their group, or are made to by an administrator.
@@ -14,9 +14,9 @@ public final class LeaveGroupHandler implements Handler<LeaveGroupRequest, Leave
     private static final Api<LeaveGroupRequest, LeaveGroupResponse> API =
             Api.of(ApiKey.LEAVE_GROUP, 0, 5, LeaveGroupRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public LeaveGroupHandler(Groups groups) {
+    public LeaveGroupHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 

@@ -10,7 +10,7 @@ import io.highwater.broker.protocol.message.ListGroupsResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -21,9 +21,9 @@ public final class ListGroupsHandler implements Handler<ListGroupsRequest, ListG
     private static final Api<ListGroupsRequest, ListGroupsResponse> API =
             Api.of(ApiKey.LIST_GROUPS, 0, 5, ListGroupsRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public ListGroupsHandler(Groups groups) {
+    public ListGroupsHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 

@@ -13,8 +13,8 @@ import io.highwater.broker.protocol.message.OffsetCommitResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +31,10 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
     /// From this version on topics are named by their ids.
     private static final short FIRST_BY_TOPIC_ID = 10;
 
-    private final Groups groups;
-    private final ClusterMetadata metadata;
+    private final GroupCoordinatorService groups;
+    private final MetadataCache metadata;
 
-    public OffsetCommitHandler(Groups groups, ClusterMetadata metadata) {
+    public OffsetCommitHandler(GroupCoordinatorService groups, MetadataCache metadata) {
         this.groups = groups;
         this.metadata = metadata;
     }

@@ -15,8 +15,8 @@ import io.highwater.broker.protocol.message.OffsetDeleteResponse.OffsetDeleteRes
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +28,10 @@ public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequest, O
     private static final Api<OffsetDeleteRequest, OffsetDeleteResponse> API =
             Api.of(ApiKey.OFFSET_DELETE, 0, 0, OffsetDeleteRequest::read);
 
-    private final Groups groups;
-    private final ClusterMetadata metadata;
+    private final GroupCoordinatorService groups;
+    private final MetadataCache metadata;
 
-    public OffsetDeleteHandler(Groups groups, ClusterMetadata metadata) {
+    public OffsetDeleteHandler(GroupCoordinatorService groups, MetadataCache metadata) {
         this.groups = groups;
         this.metadata = metadata;
     }

@@ -17,9 +17,9 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,10 +34,10 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
     private static final short FIRST_WITH_GROUP_ERROR = 2;
     private static final short FIRST_BY_TOPIC_ID = 10;
 
-    private final Groups groups;
-    private final ClusterMetadata metadata;
+    private final GroupCoordinatorService groups;
+    private final MetadataCache metadata;
 
-    public OffsetFetchHandler(Groups groups, ClusterMetadata metadata) {
+    public OffsetFetchHandler(GroupCoordinatorService groups, MetadataCache metadata) {
         this.groups = groups;
         this.metadata = metadata;
     }
@@ -52,7 +52,7 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
         List<OffsetFetchRequestGroup> asked = call.version() >= FIRST_WITH_GROUPS
                 ? Entries.once(request.groups(), OffsetFetchRequestGroup::groupId)
                 : List.of(single(request));
-        return Gather.gather(call.shard(), asked, _ -> call.shard(), group -> fetch(call, request, group))
+        return ScatterGather.gather(call.shard(), asked, _ -> call.shard(), group -> fetch(call, request, group))
                 .thenApply(answers -> call.version() >= FIRST_WITH_GROUPS
                         ? new OffsetFetchResponse().groups(answers)
                         : single(call, asked.getFirst(), answers.getFirst()));

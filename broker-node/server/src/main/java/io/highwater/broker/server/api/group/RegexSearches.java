@@ -5,7 +5,7 @@ import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.ClientPattern;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
@@ -30,7 +30,7 @@ final class RegexSearches {
     private static final Logger LOG = LoggerFactory.getLogger(RegexSearches.class);
     private static final int MAX_QUEUED = 64;
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
     private final Background background;
 
     /// By user; the first of each queue is under way.
@@ -41,7 +41,7 @@ final class RegexSearches {
 
     private record Key(String groupId, String regex) {}
 
-    RegexSearches(Groups groups, Background background) {
+    RegexSearches(GroupCoordinatorService groups, Background background) {
         this.groups = groups;
         this.background = background;
     }

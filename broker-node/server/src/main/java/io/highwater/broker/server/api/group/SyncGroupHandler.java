@@ -6,7 +6,7 @@ import io.highwater.broker.protocol.message.SyncGroupResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
 /// A member brings the assignment (the leader) or asks for its own part of it.
@@ -14,9 +14,9 @@ public final class SyncGroupHandler implements Handler<SyncGroupRequest, SyncGro
     private static final Api<SyncGroupRequest, SyncGroupResponse> API =
             Api.of(ApiKey.SYNC_GROUP, 0, 5, SyncGroupRequest::read);
 
-    private final Groups groups;
+    private final GroupCoordinatorService groups;
 
-    public SyncGroupHandler(Groups groups) {
+    public SyncGroupHandler(GroupCoordinatorService groups) {
         this.groups = groups;
     }
 

@@ -14,9 +14,9 @@ import io.highwater.broker.protocol.message.TxnOffsetCommitResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.partition.Enlistment;
-import io.highwater.broker.server.runtime.transaction.Enlistments;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.partition.TransactionVerifier;
+import io.highwater.broker.server.runtime.transaction.AddPartitionsToTxnManager;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -37,13 +37,16 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
     private static final short COMMIT_BY_TOPIC_ID = 10;
 
     private final OffsetCommitHandler commits;
-    private final Groups groups;
-    private final Enlistments enlistments;
+    private final GroupCoordinatorService groups;
+    private final AddPartitionsToTxnManager addPartitionsManager;
 
-    public TxnOffsetCommitHandler(OffsetCommitHandler commits, Groups groups, Enlistments enlistments) {
+    public TxnOffsetCommitHandler(
+            OffsetCommitHandler commits,
+            GroupCoordinatorService groups,
+            AddPartitionsToTxnManager addPartitionsManager) {
         this.commits = commits;
         this.groups = groups;
-        this.enlistments = enlistments;
+        this.addPartitionsManager = addPartitionsManager;
     }
 
     @Override
@@ -55,10 +58,10 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
     public CompletionStage<TxnOffsetCommitResponse> handle(Call call, TxnOffsetCommitRequest request) {
 
         boolean byId = call.version() >= FIRST_BY_TOPIC_ID;
-        var requester = new Groups.Requester(
+        var requester = new GroupCoordinatorService.Requester(
                 byId ? COMMIT_BY_TOPIC_ID : COMMIT_BY_NAME, call.clientId(), call.clientHost(), call.user());
         var producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
-        Enlistment enlistment = enlistments.of(
+        TransactionVerifier verifier = addPartitionsManager.of(
                 request.transactionalId(),
                 call.version() >= FIRST_THAT_ADDS ? TransactionVersion.V2 : TransactionVersion.V1,
                 UnaryOperator.identity());
@@ -73,7 +76,7 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
                         call,
                         commit,
                         byId,
-                        () -> groups.commitInTransaction(commit, requester, producer, enlistment, refusal))
+                        () -> groups.commitInTransaction(commit, requester, producer, verifier, refusal))
                 .thenApply(TxnOffsetCommitHandler::translate);
     }
 

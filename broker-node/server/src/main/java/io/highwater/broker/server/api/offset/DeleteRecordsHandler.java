@@ -13,12 +13,12 @@ import io.highwater.broker.protocol.message.DeleteRecordsResponse.DeleteRecordsT
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.PartitionQuestions;
+import io.highwater.broker.server.api.PartitionQueries;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.partition.Leading;
+import io.highwater.broker.server.runtime.maintenance.CheckpointWriter;
+import io.highwater.broker.server.runtime.partition.LeaderRole;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.upkeep.CheckpointWriter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +48,7 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest,
 
     @Override
     public CompletionStage<DeleteRecordsResponse> handle(Call call, DeleteRecordsRequest request) {
-        var questions = new PartitionQuestions<Long>();
+        var questions = new PartitionQueries<Long>();
         request.topics().forEach(topic -> {
             questions.topic(topic.name());
             topic.partitions().forEach(asked -> questions.ask(asked.partitionIndex(), asked.offset()));
@@ -78,12 +78,12 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest,
         if (node.metadata().isInternal(id.topic())) {
             return refusal(call, id, ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
-        Optional<Leading> leading = partition.leading();
+        Optional<LeaderRole> leading = partition.leading();
         if (leading.isEmpty()) {
             return refusal(
                     call, id, partition.isOffline() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
-        ErrorCode error = partition.upkeep().deleteRecords(before);
+        ErrorCode error = partition.maintenance().deleteRecords(before);
         if (error != ErrorCode.NONE) {
             return refusal(call, id, error);
         }

@@ -15,7 +15,7 @@ import io.highwater.broker.protocol.message.ListOffsetsResponse.ListOffsetsTopic
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.PartitionQuestions;
+import io.highwater.broker.server.api.PartitionQueries;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Lookup;
 import io.highwater.broker.server.runtime.partition.Partition;
@@ -76,7 +76,7 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
 
     @Override
     public CompletionStage<ListOffsetsResponse> handle(Call call, ListOffsetsRequest request) {
-        var questions = new PartitionQuestions<ListOffsetsPartition>();
+        var questions = new PartitionQueries<ListOffsetsPartition>();
         request.topics().forEach(topic -> {
             questions.topic(topic.name());
             topic.partitions().forEach(asked -> questions.ask(asked.partitionIndex(), asked));

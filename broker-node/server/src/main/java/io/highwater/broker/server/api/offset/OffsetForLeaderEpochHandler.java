@@ -16,7 +16,7 @@ import io.highwater.broker.protocol.message.OffsetForLeaderEpochResponse.OffsetF
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.PartitionQuestions;
+import io.highwater.broker.server.api.PartitionQueries;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.concurrent.CompletionStage;
@@ -40,7 +40,7 @@ public final class OffsetForLeaderEpochHandler
 
     @Override
     public CompletionStage<OffsetForLeaderEpochResponse> handle(Call call, OffsetForLeaderEpochRequest request) {
-        var questions = new PartitionQuestions<OffsetForLeaderPartition>();
+        var questions = new PartitionQueries<OffsetForLeaderPartition>();
         request.topics().forEach(topic -> {
             questions.topic(topic.topic());
             topic.partitions().forEach(asked -> questions.ask(asked.partition(), asked));

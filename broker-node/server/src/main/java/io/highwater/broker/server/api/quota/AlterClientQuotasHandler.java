@@ -6,9 +6,9 @@ import io.highwater.broker.protocol.message.AlterClientQuotasRequest;
 import io.highwater.broker.protocol.message.AlterClientQuotasResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -24,11 +24,11 @@ public final class AlterClientQuotasHandler implements Handler<AlterClientQuotas
             Api.of(ApiKey.ALTER_CLIENT_QUOTAS, 0, 1, AlterClientQuotasRequest::read);
     private static final String IP = "ip";
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
     private final Background background;
 
-    public AlterClientQuotasHandler(ControllerHost host, Controller controller, Background background) {
+    public AlterClientQuotasHandler(QuorumController host, Controller controller, Background background) {
         this.host = host;
         this.controller = controller;
         this.background = background;
@@ -52,7 +52,7 @@ public final class AlterClientQuotasHandler implements Handler<AlterClientQuotas
                 : background.submit(call.shard(), () -> known(names));
         return known.thenCompose(hosts -> host.decide(
                 image -> controller.alterClientQuotas(image, request, name -> isAddress(name) || hosts.contains(name)),
-                NoRoom::alterClientQuotas));
+                DiskFullResponses::alterClientQuotas));
     }
 
     private static Set<String> hostNames(AlterClientQuotasRequest request) {

@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.message.DescribeClientQuotasResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -18,9 +18,9 @@ public final class DescribeClientQuotasHandler
     private static final Api<DescribeClientQuotasRequest, DescribeClientQuotasResponse> API =
             Api.of(ApiKey.DESCRIBE_CLIENT_QUOTAS, 0, 1, DescribeClientQuotasRequest::read);
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
 
-    public DescribeClientQuotasHandler(ClusterMetadata metadata) {
+    public DescribeClientQuotasHandler(MetadataCache metadata) {
         this.metadata = metadata;
     }
 

@@ -27,8 +27,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.DecisionHandler;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.security.Principal;
 import io.highwater.broker.server.security.sasl.TokenSecret;
@@ -43,8 +43,8 @@ import java.util.stream.Stream;
 
 /// The APIs for delegation tokens. Work that takes an HMAC for each token runs beside the shards.
 public record TokenApis(
-        ControllerHost host,
-        ClusterMetadata metadata,
+        QuorumController host,
+        MetadataCache metadata,
         Background background,
         DelegationTokenControlManager decisions,
         TokenSecret secret) {

@@ -17,11 +17,11 @@ import io.highwater.broker.protocol.message.SaslHandshakeResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.DecisionHandler;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.api.ImageHandler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.security.AddressRange;
 import io.highwater.broker.server.security.sasl.ScramHash;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// The APIs for ACLs and SCRAM credentials, and the answers to SASL requests outside of a login.
-public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGenerator random) {
+public record UserApis(QuorumController host, MetadataCache metadata, RandomGenerator random) {
     private static final Api<DescribeAclsRequest, DescribeAclsResponse> DESCRIBE_ACLS =
             Api.of(ApiKey.DESCRIBE_ACLS, 1, 3, DescribeAclsRequest::read);
     private static final Api<CreateAclsRequest, CreateAclsResponse> CREATE_ACLS =
@@ -47,11 +47,11 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
         var scram = new ScramControlManager(user -> ScramHash.credential(user));
         return List.of(
                 new ImageHandler<>(
-                        SaslSession.HANDSHAKE,
+                        SaslServerAuthenticator.HANDSHAKE,
                         metadata,
                         (_, call, _) -> new SaslHandshakeResponse().errorCode(call.code(ErrorCode.ILLEGAL_SASL_STATE))),
                 new ImageHandler<>(
-                        SaslSession.AUTHENTICATE,
+                        SaslServerAuthenticator.AUTHENTICATE,
                         metadata,
                         (_, call, _) -> new SaslAuthenticateResponse()
                                 .errorCode(call.code(ErrorCode.ILLEGAL_SASL_STATE))
@@ -64,7 +64,7 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
                         Api.of(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0, 0, AlterUserScramCredentialsRequest::read),
                         host,
                         (image, _, request) -> scram.alter(image, request),
-                        NoRoom::alterCredentials));
+                        DiskFullResponses::alterCredentials));
     }
 
     private List<Handler<?, ?>> acls() {
@@ -73,12 +73,15 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
                 new ImageHandler<>(
                         DESCRIBE_ACLS, metadata, (image, _, request) -> AclControlManager.describe(image, request)),
                 new DecisionHandler<>(
-                        CREATE_ACLS, host, (image, _, request) -> acls.create(image, request), NoRoom::createAcls),
+                        CREATE_ACLS,
+                        host,
+                        (image, _, request) -> acls.create(image, request),
+                        DiskFullResponses::createAcls),
                 new DecisionHandler<>(
                         DELETE_ACLS,
                         host,
                         (image, _, request) -> AclControlManager.delete(image, request),
-                        NoRoom::deleteAcls));
+                        DiskFullResponses::deleteAcls));
     }
 
     private List<Handler<?, ?>> noAcls() {
@@ -99,7 +102,7 @@ public record UserApis(ControllerHost host, ClusterMetadata metadata, RandomGene
                         (_, call, request) -> disabled(call).of(request)));
     }
 
-    private static Denial disabled(Call call) {
-        return new Denial(call.code(ErrorCode.SECURITY_DISABLED), NO_AUTHORIZER);
+    private static AuthorizationErrors disabled(Call call) {
+        return new AuthorizationErrors(call.code(ErrorCode.SECURITY_DISABLED), NO_AUTHORIZER);
     }
 }

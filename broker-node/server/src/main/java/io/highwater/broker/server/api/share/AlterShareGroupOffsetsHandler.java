@@ -15,15 +15,15 @@ import io.highwater.broker.protocol.message.AlterShareGroupOffsetsResponse.Alter
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Sets where a share group without members begins.
-record AlterShareGroupOffsetsHandler(Groups groups, ClusterMetadata metadata)
+record AlterShareGroupOffsetsHandler(GroupCoordinatorService groups, MetadataCache metadata)
         implements Handler<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> {
     private static final Api<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> API =
             Api.of(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, AlterShareGroupOffsetsRequest::read);

@@ -14,14 +14,14 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Makes a share group without members forget topics.
-record DeleteShareGroupOffsetsHandler(Groups groups)
+record DeleteShareGroupOffsetsHandler(GroupCoordinatorService groups)
         implements Handler<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> {
     private static final Api<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> API =
             Api.of(ApiKey.DELETE_SHARE_GROUP_OFFSETS, 0, 0, DeleteShareGroupOffsetsRequest::read);

@@ -22,9 +22,9 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.share.ShareOffsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Where share groups begin in each partition, and their lag.
-record DescribeShareGroupOffsetsHandler(Groups groups, ClusterMetadata metadata)
+record DescribeShareGroupOffsetsHandler(GroupCoordinatorService groups, MetadataCache metadata)
         implements Handler<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> {
     private static final Api<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> API =
             Api.of(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, DescribeShareGroupOffsetsRequest::read);
@@ -50,7 +50,7 @@ record DescribeShareGroupOffsetsHandler(Groups groups, ClusterMetadata metadata)
     @Override
     public CompletionStage<DescribeShareGroupOffsetsResponse> handle(
             Call call, DescribeShareGroupOffsetsRequest request) {
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         Entries.once(request.groups(), group -> group.groupId()),
                         _ -> call.shard(),

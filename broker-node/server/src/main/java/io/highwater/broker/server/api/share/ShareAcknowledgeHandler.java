@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// A share consumer accepts, releases, rejects or renews records without asking for more.
-record ShareAcknowledgeHandler(Node node, ShareSessions sessions)
+record ShareAcknowledgeHandler(Node node, ShareSessionCache sessions)
         implements Handler<ShareAcknowledgeRequest, ShareAcknowledgeResponse> {
     private static final Api<ShareAcknowledgeRequest, ShareAcknowledgeResponse> API =
             Api.of(ApiKey.SHARE_ACKNOWLEDGE, 1, 2, ShareAcknowledgeRequest::read);
@@ -35,12 +35,12 @@ record ShareAcknowledgeHandler(Node node, ShareSessions sessions)
     public CompletionStage<ShareAcknowledgeResponse> handle(Call call, ShareAcknowledgeRequest request) {
         Function<ErrorCode, ShareAcknowledgeResponse> refused =
                 error -> new ShareAcknowledgeResponse().errorCode(call.code(error));
-        var key = ShareSessions.Key.of(request.groupId(), request.memberId());
+        var key = ShareSessionCache.Key.of(request.groupId(), request.memberId());
         ErrorCode refusal = sessions.check(call, key);
         if (refusal != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(refused.apply(refusal));
         }
-        return request.shareSessionEpoch() == ShareSessions.OPEN
+        return request.shareSessionEpoch() == ShareSessionCache.OPEN
                 ? CompletableFuture.completedFuture(refused.apply(ErrorCode.INVALID_SHARE_SESSION_EPOCH))
                 : sessions.resume(
                         key, request.shareSessionEpoch(), session -> acknowledge(call, session, request), refused);

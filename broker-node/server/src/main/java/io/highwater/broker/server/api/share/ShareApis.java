@@ -6,8 +6,8 @@ import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.group.GroupQuestion;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.group.GroupOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +20,8 @@ public final class ShareApis {
     private ShareApis() {}
 
     public static List<Handler<?, ?>> handlers(Node node) {
-        Groups groups = node.groups();
-        var sessions = new ShareSessions(node);
+        GroupCoordinatorService groups = node.groups();
+        var sessions = new ShareSessionCache(node);
         var all = new ArrayList<>(new StateApis(groups.shareGroups().states()).handlers());
         all.addAll(List.of(
                 new ShareGroupHeartbeatHandler(groups),
@@ -39,10 +39,13 @@ public final class ShareApis {
         return error == ErrorCode.NONE ? null : error.message();
     }
 
-    /// As [Groups#read], if the cluster has share groups. Only a coordinator says that it has not: a node that is
-    /// starting knows no features yet, and clients give up at that answer.
+    /// As [GroupCoordinatorService#read], if the cluster has share groups. Only a coordinator says that it has not:
+    /// a node that is starting knows no features yet, and clients give up at that answer.
     static <T> CompletionStage<T> read(
-            Groups groups, String groupId, Function<GroupCoordinator, T> reading, Function<ErrorCode, T> refusal) {
+            GroupCoordinatorService groups,
+            String groupId,
+            Function<GroupCoordinator, T> reading,
+            Function<ErrorCode, T> refusal) {
         return groups.read(
                 groupId,
                 coordinator -> groups.shareGroups().configs().areServed()
@@ -51,12 +54,12 @@ public final class ShareApis {
                 refusal);
     }
 
-    /// The same for [Groups#ask].
+    /// The same for [GroupCoordinatorService#ask].
     static <R extends Message> CompletionStage<R> ask(
-            Groups groups,
+            GroupCoordinatorService groups,
             Call call,
             String groupId,
-            GroupQuestion question,
+            GroupOperation question,
             Class<R> type,
             Function<ErrorCode, R> refusal) {
         return read(

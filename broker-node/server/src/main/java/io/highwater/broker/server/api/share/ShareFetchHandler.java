@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /// A share consumer acknowledges records and acquires more. Whole batches go from the file to the socket, with a list
 /// of the offsets in them that are its own.
-record ShareFetchHandler(Node node, ShareSessions sessions) implements Handler<ShareFetchRequest, ShareFetchResponse> {
+record ShareFetchHandler(Node node, ShareSessionCache sessions)
+        implements Handler<ShareFetchRequest, ShareFetchResponse> {
     private static final Api<ShareFetchRequest, ShareFetchResponse> API =
             Api.of(ApiKey.SHARE_FETCH, 1, 2, ShareFetchRequest::read);
 
@@ -38,13 +39,13 @@ record ShareFetchHandler(Node node, ShareSessions sessions) implements Handler<S
 
     @Override
     public CompletionStage<ShareFetchResponse> handle(Call call, ShareFetchRequest request) {
-        var key = ShareSessions.Key.of(request.groupId(), request.memberId());
+        var key = ShareSessionCache.Key.of(request.groupId(), request.memberId());
         ErrorCode refusal = sessions.check(call, key);
         if (refusal != ErrorCode.NONE || !isWellFormed(request)) {
             return CompletableFuture.completedFuture(
                     refused(call, refusal == ErrorCode.NONE ? ErrorCode.INVALID_REQUEST : refusal));
         }
-        return request.shareSessionEpoch() == ShareSessions.OPEN
+        return request.shareSessionEpoch() == ShareSessionCache.OPEN
                 ? sessions.open(call, key)
                         .map(session -> fetch(call, session, request))
                         .orElseGet(() -> noRoom(call, request))
@@ -62,7 +63,7 @@ record ShareFetchHandler(Node node, ShareSessions sessions) implements Handler<S
                         .anyMatch(value -> value != 0)) {
             return false;
         }
-        return request.shareSessionEpoch() != ShareSessions.OPEN
+        return request.shareSessionEpoch() != ShareSessionCache.OPEN
                 || request.topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .allMatch(
@@ -84,14 +85,14 @@ record ShareFetchHandler(Node node, ShareSessions sessions) implements Handler<S
         var forgotten = request.forgottenTopicsData().stream()
                 .flatMap(topic -> topic.partitions().stream().map(index -> session.key(topic.topicId(), index)));
         var acknowledged = session.acknowledge(call, acknowledgements, request.isRenewAck());
-        if (request.shareSessionEpoch() == ShareSessions.CLOSE) {
+        if (request.shareSessionEpoch() == ShareSessionCache.CLOSE) {
             return acknowledged.thenApply(errors -> respond(call, session, errors, Map.of()));
         }
         if (!session.update(acknowledgements.keySet(), forgotten)) {
             return noRoom(call, request);
         }
         int maxBytes = Math.min(node.fetchMaxBytes(), node.quotas().maxFetchBytes(call.client()));
-        return new ShareFetchOperation(call, session, request, maxBytes)
+        return new DelayedShareFetch(call, session, request, maxBytes)
                 .start()
                 .thenCombine(acknowledged, (found, errors) -> respond(call, session, errors, found))
                 .thenCompose(response -> throttled(call, response));
@@ -157,7 +158,7 @@ record ShareFetchHandler(Node node, ShareSessions sessions) implements Handler<S
         var response = new CompletableFuture<ShareFetchResponse>();
         call.shard()
                 .schedule(
-                        Math.clamp(request.maxWaitMs(), 0, ShareFetchOperation.MAX_WAIT_MS),
+                        Math.clamp(request.maxWaitMs(), 0, DelayedShareFetch.MAX_WAIT_MS),
                         () -> response.complete(refused(call, ErrorCode.SHARE_SESSION_LIMIT_REACHED)));
         return response;
     }

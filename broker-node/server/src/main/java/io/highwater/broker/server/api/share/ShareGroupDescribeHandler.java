@@ -13,13 +13,13 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Share groups with their epochs, their members and the partitions of these.
-record ShareGroupDescribeHandler(Groups groups)
+record ShareGroupDescribeHandler(GroupCoordinatorService groups)
         implements Handler<ShareGroupDescribeRequest, ShareGroupDescribeResponse> {
     private static final Api<ShareGroupDescribeRequest, ShareGroupDescribeResponse> API =
             Api.of(ApiKey.SHARE_GROUP_DESCRIBE, 1, 1, ShareGroupDescribeRequest::read);
@@ -31,7 +31,7 @@ record ShareGroupDescribeHandler(Groups groups)
 
     @Override
     public CompletionStage<ShareGroupDescribeResponse> handle(Call call, ShareGroupDescribeRequest request) {
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         Entries.once(request.groupIds(), id -> id),
                         _ -> call.shard(),

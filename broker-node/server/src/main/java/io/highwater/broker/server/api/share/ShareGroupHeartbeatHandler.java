@@ -12,7 +12,7 @@ import io.highwater.broker.protocol.message.ShareGroupHeartbeatResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.group.Groups;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.settings.Settings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// A member of a share group joins, stays or leaves, and hears which partitions it reads.
-record ShareGroupHeartbeatHandler(Groups groups)
+record ShareGroupHeartbeatHandler(GroupCoordinatorService groups)
         implements Handler<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> {
     private static final Api<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> API =
             Api.of(ApiKey.SHARE_GROUP_HEARTBEAT, 1, 1, ShareGroupHeartbeatRequest::read);
@@ -52,7 +52,7 @@ record ShareGroupHeartbeatHandler(Groups groups)
         if (!call.may(READ, GROUP, request.groupId())) {
             return ErrorCode.GROUP_AUTHORIZATION_FAILED;
         }
-        if (!ShareSessions.isMemberId(request.memberId())) {
+        if (!ShareSessionCache.isMemberId(request.memberId())) {
             return ErrorCode.INVALID_REQUEST;
         }
         List<String> topics = request.subscribedTopicNames();

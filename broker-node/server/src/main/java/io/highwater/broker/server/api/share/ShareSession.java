@@ -11,10 +11,10 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.runtime.Node;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.share.Acquisition;
-import io.highwater.broker.server.runtime.share.SharePartitions;
+import io.highwater.broker.server.runtime.share.SharePartitionManager;
 import io.highwater.broker.server.runtime.share.ShareReader;
 import io.highwater.broker.settings.Settings;
 import java.util.LinkedHashMap;
@@ -42,7 +42,7 @@ final class ShareSession {
     private static final int LINK_BYTES = 300;
 
     private final Node node;
-    private final SharePartitions partitions;
+    private final SharePartitionManager partitions;
     private final long id;
     private final String groupId;
     private final Shard shard;
@@ -52,7 +52,7 @@ final class ShareSession {
     /// In the order of their turns. The others are being asked, or wake the session.
     private final SequencedSet<Link> due = new LinkedHashSet<>();
 
-    private @Nullable ShareFetchOperation fetch;
+    private @Nullable DelayedShareFetch fetch;
     private int epoch = 1;
     private long bytes;
     private boolean isClosed;
@@ -109,11 +109,11 @@ final class ShareSession {
         }
 
         /// May complete on any shard.
-        CompletionStage<Acquisition> acquire(Call call, Acquisition.Wish wish) {
+        CompletionStage<Acquisition> acquire(Call call, Acquisition.Params params) {
             return at(call, key, Acquisition::failed, found -> {
                 partition = found;
                 return CompletableFuture.supplyAsync(
-                        () -> partitions.acquire(found, this, wish),
+                        () -> partitions.acquire(found, this, params),
                         node.shards().of(found));
             });
         }
@@ -159,7 +159,7 @@ final class ShareSession {
         if (isClosed) {
             return ErrorCode.SHARE_SESSION_NOT_FOUND;
         }
-        if (claimed != epoch && claimed != ShareSessions.CLOSE) {
+        if (claimed != epoch && claimed != ShareSessionCache.CLOSE) {
             return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
         }
         epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
@@ -185,7 +185,7 @@ final class ShareSession {
     /// Completes on its shard with the outcome for each partition, when all that was taken is stored.
     CompletionStage<Map<SharePartitionKey, ErrorCode>> acknowledge(
             Call call, Map<SharePartitionKey, List<Acknowledgement>> all, boolean mayRenew) {
-        return Gather.gather(
+        return ScatterGather.gather(
                         shard,
                         List.copyOf(all.entrySet()),
                         _ -> shard,
@@ -230,15 +230,15 @@ final class ShareSession {
     // --- for its fetch
 
     /// Names the fetch that hears of partitions from now on, and ends the one before.
-    void serve(@Nullable ShareFetchOperation next) {
-        ShareFetchOperation before = fetch;
+    void serve(@Nullable DelayedShareFetch next) {
+        DelayedShareFetch before = fetch;
         fetch = next;
         if (before != null) {
             before.stop();
         }
     }
 
-    void answered(ShareFetchOperation ended) {
+    void answered(DelayedShareFetch ended) {
         if (ended.equals(fetch)) {
             fetch = null;
         }

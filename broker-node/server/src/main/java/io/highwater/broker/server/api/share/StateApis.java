@@ -29,8 +29,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.shard.Gather;
-import io.highwater.broker.server.runtime.share.ShareStates;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.share.ShareStatePersister;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// What other nodes ask the share coordinators of this one. All of it needs the right to act as a node.
-record StateApis(ShareStates states) {
+record StateApis(ShareStatePersister states) {
     private record Answering<Q extends Message, R extends Message>(
             Api<Q, R> api, BiFunction<Call, Q, CompletionStage<R>> answer) implements Handler<Q, R> {
         @Override
@@ -232,7 +232,7 @@ record StateApis(ShareStates states) {
         }
 
         <R> CompletionStage<R> whenAnswered(R response) {
-            return Gather.allOf(call.shard(), asked).thenApply(_ -> response);
+            return ScatterGather.allOf(call.shard(), asked).thenApply(_ -> response);
         }
     }
 }

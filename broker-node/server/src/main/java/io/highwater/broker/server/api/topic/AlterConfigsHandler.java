@@ -8,9 +8,9 @@ import io.highwater.broker.protocol.message.AlterConfigsRequest;
 import io.highwater.broker.protocol.message.AlterConfigsResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import java.util.concurrent.CompletionStage;
 
 /// Replaces all settings of topics and brokers, the way older clients do it.
@@ -18,10 +18,10 @@ public final class AlterConfigsHandler implements Handler<AlterConfigsRequest, A
     private static final Api<AlterConfigsRequest, AlterConfigsResponse> API =
             Api.of(ApiKey.ALTER_CONFIGS, 0, 2, AlterConfigsRequest::read);
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
 
-    public AlterConfigsHandler(ControllerHost host, Controller controller) {
+    public AlterConfigsHandler(QuorumController host, Controller controller) {
         this.host = host;
         this.controller = controller;
     }
@@ -38,15 +38,18 @@ public final class AlterConfigsHandler implements Handler<AlterConfigsRequest, A
 
     @Override
     public CompletionStage<AlterConfigsResponse> handle(Call call, AlterConfigsRequest request) {
-        var denied = Denied.takeOut(
+        var denied = UnauthorizedEntries.takeOut(
                 request.resources(),
-                resource -> Denied.mayConfigure(call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                resource -> UnauthorizedEntries.mayConfigure(
+                        call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
                 resource -> new AlterConfigsResponse.AlterConfigsResourceResponse()
                         .resourceType(resource.resourceType())
                         .resourceName(resource.resourceName())
-                        .errorCode(call.code(Denied.error(resource.resourceType())))
-                        .errorMessage(Denied.messageOfChange(resource.resourceType())));
-        return host.decide(image -> controller.alterConfigs(image, host.voterIds(), request), NoRoom::alterConfigs)
+                        .errorCode(call.code(UnauthorizedEntries.error(resource.resourceType())))
+                        .errorMessage(UnauthorizedEntries.messageOfChange(resource.resourceType())));
+        return host.decide(
+                        image -> controller.alterConfigs(image, host.voterIds(), request),
+                        DiskFullResponses::alterConfigs)
                 .thenApply(response -> {
                     response.responses().addAll(denied);
                     return response;

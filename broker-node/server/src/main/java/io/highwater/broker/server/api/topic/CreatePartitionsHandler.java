@@ -11,10 +11,10 @@ import io.highwater.broker.protocol.message.CreatePartitionsResponse;
 import io.highwater.broker.protocol.message.CreatePartitionsResponse.CreatePartitionsTopicResult;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.controller.QuorumController;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.concurrent.CompletionStage;
 
 /// Gives topics more partitions; answered when they can be used.
@@ -26,11 +26,11 @@ public final class CreatePartitionsHandler implements Handler<CreatePartitionsRe
     /// wait.
     private static final short FIRST_STRICT_VERSION = 3;
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
-    private final ClientQuotas quotas;
+    private final ClientQuotaManager quotas;
 
-    public CreatePartitionsHandler(ControllerHost host, Controller controller, ClientQuotas quotas) {
+    public CreatePartitionsHandler(QuorumController host, Controller controller, ClientQuotaManager quotas) {
         this.host = host;
         this.controller = controller;
         this.quotas = quotas;
@@ -49,7 +49,7 @@ public final class CreatePartitionsHandler implements Handler<CreatePartitionsRe
     @Override
     public CompletionStage<CreatePartitionsResponse> handle(Call call, CreatePartitionsRequest request) {
         var quota = quotas.mutations(call.client(), call.version() >= FIRST_STRICT_VERSION);
-        var denied = Denied.takeOut(
+        var denied = UnauthorizedEntries.takeOut(
                 request.topics(),
                 topic -> call.may(ALTER, TOPIC, topic.name()),
                 topic -> new CreatePartitionsTopicResult()
@@ -62,6 +62,6 @@ public final class CreatePartitionsHandler implements Handler<CreatePartitionsRe
                     decision.response().throttleTimeMs(quota.throttleMs());
                     return decision;
                 },
-                NoRoom::createPartitions);
+                DiskFullResponses::createPartitions);
     }
 }

@@ -12,10 +12,10 @@ import io.highwater.broker.protocol.message.CreateTopicsResponse;
 import io.highwater.broker.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.controller.QuorumController;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -28,11 +28,11 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequest, C
     /// wait.
     private static final short FIRST_STRICT_VERSION = 6;
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
-    private final ClientQuotas quotas;
+    private final ClientQuotaManager quotas;
 
-    public CreateTopicsHandler(ControllerHost host, Controller controller, ClientQuotas quotas) {
+    public CreateTopicsHandler(QuorumController host, Controller controller, ClientQuotaManager quotas) {
         this.host = host;
         this.controller = controller;
         this.quotas = quotas;
@@ -51,7 +51,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequest, C
     @Override
     public CompletionStage<CreateTopicsResponse> handle(Call call, CreateTopicsRequest request) {
         var quota = quotas.mutations(call.client(), call.version() >= FIRST_STRICT_VERSION);
-        var denied = Denied.takeOut(
+        var denied = UnauthorizedEntries.takeOut(
                 request.topics(),
                 topic -> call.rights().has(CREATE) || call.may(CREATE, TOPIC, topic.name()),
                 topic -> new CreatableTopicResult()
@@ -66,7 +66,7 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequest, C
                     decision.response().throttleTimeMs(quota.throttleMs());
                     return decision;
                 },
-                NoRoom::createTopics);
+                DiskFullResponses::createTopics);
     }
 
     private static void hideSettings(Call call, CreatableTopicResult topic) {

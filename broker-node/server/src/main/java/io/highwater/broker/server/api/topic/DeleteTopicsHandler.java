@@ -15,10 +15,10 @@ import io.highwater.broker.protocol.message.DeleteTopicsResponse;
 import io.highwater.broker.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
-import io.highwater.broker.server.runtime.quota.ClientQuotas;
+import io.highwater.broker.server.runtime.controller.QuorumController;
+import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +36,11 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
     /// wait.
     private static final short FIRST_STRICT_VERSION = 5;
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
-    private final ClientQuotas quotas;
+    private final ClientQuotaManager quotas;
 
-    public DeleteTopicsHandler(ControllerHost host, Controller controller, ClientQuotas quotas) {
+    public DeleteTopicsHandler(QuorumController host, Controller controller, ClientQuotaManager quotas) {
         this.host = host;
         this.controller = controller;
         this.quotas = quotas;
@@ -68,7 +68,7 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
                     decision.response().throttleTimeMs(quota.throttleMs());
                     return decision;
                 },
-                NoRoom::deleteTopics);
+                DiskFullResponses::deleteTopics);
     }
 
     private static List<DeletableTopicResult> takeOutDenied(
@@ -78,9 +78,9 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
                 call.may(DESCRIBE, TOPIC, name) && (image.topic(name).isEmpty() || call.may(DELETE, TOPIC, name));
         Function<DeleteTopicState, Optional<String>> byId =
                 topic -> image.topic(topic.topicId()).map(TopicImage::name);
-        var denied = new ArrayList<>(Denied.takeOut(
+        var denied = new ArrayList<>(UnauthorizedEntries.takeOut(
                 request.topicNames(), isAllowed, name -> denial(call).name(name)));
-        denied.addAll(Denied.takeOut(
+        denied.addAll(UnauthorizedEntries.takeOut(
                 request.topics(),
                 topic -> Stream.concat(Stream.ofNullable(topic.name()), byId.apply(topic).stream())
                         .allMatch(isAllowed),

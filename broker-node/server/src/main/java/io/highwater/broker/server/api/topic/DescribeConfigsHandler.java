@@ -13,7 +13,7 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -22,11 +22,11 @@ public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequ
     private static final Api<DescribeConfigsRequest, DescribeConfigsResponse> API =
             Api.of(ApiKey.DESCRIBE_CONFIGS, 1, 4, DescribeConfigsRequest::read);
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final ConfigDescriptions descriptions;
     private final BrokerLoggers loggers;
 
-    public DescribeConfigsHandler(ClusterMetadata metadata, ConfigDescriptions descriptions, BrokerLoggers loggers) {
+    public DescribeConfigsHandler(MetadataCache metadata, ConfigDescriptions descriptions, BrokerLoggers loggers) {
         this.loggers = loggers;
         this.metadata = metadata;
         this.descriptions = descriptions;
@@ -50,8 +50,9 @@ public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequ
             MetadataImage image,
             DescribeConfigsRequest request,
             DescribeConfigsRequest.DescribeConfigsResource resource) {
-        if (!Denied.mayConfigure(call, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())) {
-            ErrorCode denied = Denied.error(resource.resourceType());
+        if (!UnauthorizedEntries.mayConfigure(
+                call, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())) {
+            ErrorCode denied = UnauthorizedEntries.error(resource.resourceType());
             return new DescribeConfigsResult()
                     .resourceType(resource.resourceType())
                     .resourceName(resource.resourceName())

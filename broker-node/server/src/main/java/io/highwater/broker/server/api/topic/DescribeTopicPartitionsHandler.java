@@ -12,7 +12,7 @@ import io.highwater.broker.protocol.message.DescribeTopicPartitionsResponse.Desc
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -23,10 +23,10 @@ public final class DescribeTopicPartitionsHandler
     private static final Api<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse> API =
             Api.of(ApiKey.DESCRIBE_TOPIC_PARTITIONS, 0, 0, DescribeTopicPartitionsRequest::read);
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final int partitionsPerPage;
 
-    public DescribeTopicPartitionsHandler(ClusterMetadata metadata, int partitionsPerPage) {
+    public DescribeTopicPartitionsHandler(MetadataCache metadata, int partitionsPerPage) {
         this.metadata = metadata;
         this.partitionsPerPage = partitionsPerPage;
     }

@@ -9,9 +9,9 @@ import io.highwater.broker.protocol.message.IncrementalAlterConfigsResponse;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
+import io.highwater.broker.server.api.DiskFullResponses;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.api.NoRoom;
-import io.highwater.broker.server.runtime.controller.ControllerHost;
+import io.highwater.broker.server.runtime.controller.QuorumController;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,13 +22,13 @@ public final class IncrementalAlterConfigsHandler
     private static final Api<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> API =
             Api.of(ApiKey.INCREMENTAL_ALTER_CONFIGS, 0, 1, IncrementalAlterConfigsRequest::read);
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
     private final BrokerLoggers loggers;
     private final LocalFiles files;
 
     public IncrementalAlterConfigsHandler(
-            ControllerHost host, Controller controller, BrokerLoggers loggers, LocalFiles files) {
+            QuorumController host, Controller controller, BrokerLoggers loggers, LocalFiles files) {
         this.loggers = loggers;
         this.files = files;
         this.host = host;
@@ -61,14 +61,15 @@ public final class IncrementalAlterConfigsHandler
 
     @Override
     public CompletionStage<IncrementalAlterConfigsResponse> handle(Call call, IncrementalAlterConfigsRequest request) {
-        var denied = Denied.takeOut(
+        var denied = UnauthorizedEntries.takeOut(
                 request.resources(),
-                resource -> Denied.mayConfigure(call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                resource -> UnauthorizedEntries.mayConfigure(
+                        call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
                 resource -> new AlterConfigsResourceResponse()
                         .resourceType(resource.resourceType())
                         .resourceName(resource.resourceName())
-                        .errorCode(call.code(Denied.error(resource.resourceType())))
-                        .errorMessage(Denied.messageOfChange(resource.resourceType())));
+                        .errorCode(call.code(UnauthorizedEntries.error(resource.resourceType())))
+                        .errorMessage(UnauthorizedEntries.messageOfChange(resource.resourceType())));
         return alter(call, request).thenApply(response -> {
             response.responses().addAll(denied);
             return response;
@@ -84,6 +85,6 @@ public final class IncrementalAlterConfigsHandler
                         ? CompletableFuture.completedFuture(refusal.get())
                         : host.decide(
                                 image -> controller.incrementalAlterConfigs(image, host.voterIds(), request),
-                                NoRoom::incrementalAlterConfigs));
+                                DiskFullResponses::incrementalAlterConfigs));
     }
 }

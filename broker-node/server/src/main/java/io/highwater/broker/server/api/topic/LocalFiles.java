@@ -6,7 +6,7 @@ import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsResponse;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.settings.Setting;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 public record LocalFiles(
         int nodeId,
         List<Path> logDirs,
-        ClusterMetadata metadata,
+        MetadataCache metadata,
         Background background,
         Function<Map<String, String>, Optional<String>> stores) {
     private static final byte DELETE = 1;

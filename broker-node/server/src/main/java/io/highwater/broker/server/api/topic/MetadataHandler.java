@@ -22,8 +22,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.controller.TopicCreation;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.controller.AutoTopicCreationManager;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,12 +42,12 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
     /// Two earlier versions can name a topic by its id too, but their answers must have a name.
     private static final short FIRST_WITH_NULL_NAMES = 12;
 
-    private final ClusterMetadata metadata;
-    private final TopicCreation creation;
+    private final MetadataCache metadata;
+    private final AutoTopicCreationManager creation;
     private final String clusterId;
     private final int nodeId;
 
-    public MetadataHandler(ClusterMetadata metadata, TopicCreation creation, String clusterId, int nodeId) {
+    public MetadataHandler(MetadataCache metadata, AutoTopicCreationManager creation, String clusterId, int nodeId) {
         this.metadata = metadata;
         this.creation = creation;
         this.clusterId = clusterId;

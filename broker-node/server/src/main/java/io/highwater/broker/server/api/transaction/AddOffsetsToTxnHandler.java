@@ -15,9 +15,9 @@ import io.highwater.broker.protocol.message.AddOffsetsToTxnResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.controller.TopicCreation;
-import io.highwater.broker.server.runtime.group.Groups;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.controller.AutoTopicCreationManager;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,11 +30,14 @@ public final class AddOffsetsToTxnHandler implements Handler<AddOffsetsToTxnRequ
             Api.of(ApiKey.ADD_OFFSETS_TO_TXN, 0, 4, AddOffsetsToTxnRequest::read);
     private static final short FIRST_WITH_FENCED = 2;
 
-    private final Transactions transactions;
-    private final Groups groups;
-    private final TopicCreation creation;
+    private final TransactionCoordinatorService transactions;
+    private final GroupCoordinatorService groups;
+    private final AutoTopicCreationManager creation;
 
-    public AddOffsetsToTxnHandler(Transactions transactions, Groups groups, TopicCreation creation) {
+    public AddOffsetsToTxnHandler(
+            TransactionCoordinatorService transactions,
+            GroupCoordinatorService groups,
+            AutoTopicCreationManager creation) {
         this.transactions = transactions;
         this.groups = groups;
         this.creation = creation;
@@ -56,7 +59,7 @@ public final class AddOffsetsToTxnHandler implements Handler<AddOffsetsToTxnRequ
             return CompletableFuture.completedFuture(
                     new AddOffsetsToTxnResponse().errorCode(call.code(ErrorCode.GROUP_AUTHORIZATION_FAILED)));
         }
-        return creation.ensure(Groups.OFFSETS_TOPIC)
+        return creation.ensure(GroupCoordinatorService.OFFSETS_TOPIC)
                 .thenCompose(_ -> add(request))
                 .thenApply(
                         error -> new AddOffsetsToTxnResponse().errorCode(Fencing.code(call, error, FIRST_WITH_FENCED)));

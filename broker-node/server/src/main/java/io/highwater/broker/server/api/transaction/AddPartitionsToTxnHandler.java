@@ -19,9 +19,9 @@ import io.highwater.broker.protocol.message.AddPartitionsToTxnResponse.AddPartit
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.shard.Gather;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +36,10 @@ public final class AddPartitionsToTxnHandler implements Handler<AddPartitionsToT
     private static final short FIRST_WITH_FENCED = 2;
     private static final short FIRST_OF_BROKERS = 4;
 
-    private final Transactions transactions;
-    private final ClusterMetadata metadata;
+    private final TransactionCoordinatorService transactions;
+    private final MetadataCache metadata;
 
-    public AddPartitionsToTxnHandler(Transactions transactions, ClusterMetadata metadata) {
+    public AddPartitionsToTxnHandler(TransactionCoordinatorService transactions, MetadataCache metadata) {
         this.transactions = transactions;
         this.metadata = metadata;
     }
@@ -57,7 +57,8 @@ public final class AddPartitionsToTxnHandler implements Handler<AddPartitionsToT
                 return CompletableFuture.completedFuture(
                         new AddPartitionsToTxnResponse().errorCode(call.code(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)));
             }
-            return Gather.gather(call.shard(), request.transactions(), _ -> call.shard(), asked -> answer(call, asked))
+            return ScatterGather.gather(
+                            call.shard(), request.transactions(), _ -> call.shard(), asked -> answer(call, asked))
                     .thenApply(new AddPartitionsToTxnResponse()::resultsByTransaction);
         }
         var asked = new AddPartitionsToTxnTransaction()

@@ -13,8 +13,8 @@ import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Entries;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.shard.Gather;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -25,9 +25,9 @@ public final class DescribeTransactionsHandler
     private static final Api<DescribeTransactionsRequest, DescribeTransactionsResponse> API =
             Api.of(ApiKey.DESCRIBE_TRANSACTIONS, 0, 0, DescribeTransactionsRequest::read);
 
-    private final Transactions transactions;
+    private final TransactionCoordinatorService transactions;
 
-    public DescribeTransactionsHandler(Transactions transactions) {
+    public DescribeTransactionsHandler(TransactionCoordinatorService transactions) {
         this.transactions = transactions;
     }
 
@@ -39,7 +39,7 @@ public final class DescribeTransactionsHandler
     @Override
     public CompletionStage<DescribeTransactionsResponse> handle(Call call, DescribeTransactionsRequest request) {
 
-        return Gather.gather(
+        return ScatterGather.gather(
                         call.shard(),
                         Entries.once(request.transactionalIds(), id -> id),
                         _ -> call.shard(),

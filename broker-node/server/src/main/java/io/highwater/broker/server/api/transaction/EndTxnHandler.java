@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.message.EndTxnResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
 /// Commits or aborts a transaction. The answer comes when the decision is safe; the markers follow.
@@ -17,9 +17,9 @@ public final class EndTxnHandler implements Handler<EndTxnRequest, EndTxnRespons
     private static final short FIRST_WITH_FENCED = 2;
     private static final short FIRST_WITH_EPOCH_BUMP = 5;
 
-    private final Transactions transactions;
+    private final TransactionCoordinatorService transactions;
 
-    public EndTxnHandler(Transactions transactions) {
+    public EndTxnHandler(TransactionCoordinatorService transactions) {
         this.transactions = transactions;
     }
 

@@ -14,8 +14,8 @@ import io.highwater.broker.protocol.message.InitProducerIdResponse;
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.controller.ProducerIds;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.controller.ProducerIdManager;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -25,10 +25,10 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
             Api.of(ApiKey.INIT_PRODUCER_ID, 0, 5, InitProducerIdRequest::read);
     private static final short FIRST_WITH_FENCED = 4;
 
-    private final ProducerIds producerIds;
-    private final Transactions transactions;
+    private final ProducerIdManager producerIds;
+    private final TransactionCoordinatorService transactions;
 
-    public InitProducerIdHandler(ProducerIds producerIds, Transactions transactions) {
+    public InitProducerIdHandler(ProducerIdManager producerIds, TransactionCoordinatorService transactions) {
         this.producerIds = producerIds;
         this.transactions = transactions;
     }

@@ -13,7 +13,7 @@ import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.ClientPattern;
 import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.transaction.Transactions;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,10 +31,10 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
     /// What an id takes in the answer without its characters.
     private static final int LISTED_BYTES = 100;
 
-    private final Transactions transactions;
+    private final TransactionCoordinatorService transactions;
     private final Background background;
 
-    public ListTransactionsHandler(Transactions transactions, Background background) {
+    public ListTransactionsHandler(TransactionCoordinatorService transactions, Background background) {
         this.transactions = transactions;
         this.background = background;
     }

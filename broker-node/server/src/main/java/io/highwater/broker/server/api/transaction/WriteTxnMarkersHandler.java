@@ -14,8 +14,8 @@ import io.highwater.broker.protocol.message.WriteTxnMarkersResponse.WritableTxnM
 import io.highwater.broker.server.api.Api;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.api.Handler;
-import io.highwater.broker.server.runtime.shard.Gather;
-import io.highwater.broker.server.runtime.transaction.Markers;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.transaction.TransactionMarkerChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -25,9 +25,9 @@ public final class WriteTxnMarkersHandler implements Handler<WriteTxnMarkersRequ
     private static final Api<WriteTxnMarkersRequest, WriteTxnMarkersResponse> API =
             Api.of(ApiKey.WRITE_TXN_MARKERS, 1, 2, WriteTxnMarkersRequest::read);
 
-    private final Markers markers;
+    private final TransactionMarkerChannel markers;
 
-    public WriteTxnMarkersHandler(Markers markers) {
+    public WriteTxnMarkersHandler(TransactionMarkerChannel markers) {
         this.markers = markers;
     }
 
@@ -39,7 +39,7 @@ public final class WriteTxnMarkersHandler implements Handler<WriteTxnMarkersRequ
     @Override
     public CompletionStage<WriteTxnMarkersResponse> handle(Call call, WriteTxnMarkersRequest request) {
 
-        return Gather.gather(call.shard(), request.markers(), _ -> call.shard(), asked -> write(call, asked))
+        return ScatterGather.gather(call.shard(), request.markers(), _ -> call.shard(), asked -> write(call, asked))
                 .thenApply(new WriteTxnMarkersResponse()::markers);
     }
 

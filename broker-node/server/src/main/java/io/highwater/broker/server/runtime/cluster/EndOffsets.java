@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.highwater.broker.protocol.message.ListOffsetsResponse;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.Peers;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// Asks the leaders of partitions for their high watermarks.
 ///
 /// Thread-safety: any thread.
-public record EndOffsets(ClusterMetadata metadata, Peers peers) {
+public record EndOffsets(MetadataCache metadata, Peers peers) {
     private static final short LIST_OFFSETS_VERSION = 7;
     private static final long LATEST = -1;
     private static final int TIMEOUT_MS = 2_000;
@@ -31,7 +31,7 @@ public record EndOffsets(ClusterMetadata metadata, Peers peers) {
                 .distinct()
                 .collect(Collectors.groupingBy(metadata::leaderOf))
                 .entrySet());
-        return Gather.gather(home, byLeader, _ -> home, led -> ask(home, led.getKey(), led.getValue()))
+        return ScatterGather.gather(home, byLeader, _ -> home, led -> ask(home, led.getKey(), led.getValue()))
                 .thenApply(EndOffsets::ends);
     }
 

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.core.controller.partition.ElectionWait;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.cluster.Stalls;
 import io.highwater.broker.server.runtime.shard.Alarm;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -29,12 +29,12 @@ final class ElectionWatch {
     private static final long INTERVAL_MS = 1_000;
 
     private final Shard shard;
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
     private final Alarm alarm;
     private Set<ElectionWait> seen = Set.of();
 
-    ElectionWatch(Shard shard, ControllerHost host, Controller controller) {
+    ElectionWatch(Shard shard, QuorumController host, Controller controller) {
         this.shard = shard;
         this.host = host;
         this.controller = controller;
@@ -47,7 +47,7 @@ final class ElectionWatch {
     }
 
     private void look() {
-        ClusterMetadata metadata = host.metadata();
+        MetadataCache metadata = host.metadata();
         List<ElectionWait> waits = host.isActive() ? controller.electionWaits(metadata.image()) : List.of();
         List<ElectionWait> lasting = waits.stream().filter(seen::contains).toList();
         tell(

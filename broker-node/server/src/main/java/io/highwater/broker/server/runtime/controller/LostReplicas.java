@@ -12,7 +12,7 @@ import io.highwater.broker.protocol.message.AssignReplicasToDirsRequest.Director
 import io.highwater.broker.protocol.message.AssignReplicasToDirsRequest.PartitionData;
 import io.highwater.broker.protocol.message.AssignReplicasToDirsRequest.TopicData;
 import io.highwater.broker.protocol.message.AssignReplicasToDirsResponse;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public final class LostReplicas {
     private static final long PAUSE_MS = 200;
 
     private final Shard shard;
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final int nodeId;
     private final LongSupplier brokerEpoch;
     private final Function<AssignReplicasToDirsRequest, CompletionStage<AssignReplicasToDirsResponse>> controller;
@@ -44,7 +44,7 @@ public final class LostReplicas {
     /// @param controller  asks the active controller, wherever it is
     public LostReplicas(
             Shard shard,
-            ClusterMetadata metadata,
+            MetadataCache metadata,
             int nodeId,
             LongSupplier brokerEpoch,
             Function<AssignReplicasToDirsRequest, CompletionStage<AssignReplicasToDirsResponse>> controller) {

@@ -1,8 +1,8 @@
 package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.controller.image.MetadataImage;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.quorum.MetadataFold.Folded;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.quorum.MetadataLoader.Folded;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class MetadataPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPublisher.class);
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private Function<MetadataImage, CompletionStage<Void>> partitions = _ -> CompletableFuture.completedFuture(null);
     /// What is in force here, or about to be; the voters in it are left to the quorum.
     private Folded newest = new Folded(MetadataImage.EMPTY, 0, List.of());
@@ -27,7 +27,7 @@ final class MetadataPublisher {
     /// Those that wait for this node to know what another one has decided, by offset.
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
 
-    MetadataPublisher(ClusterMetadata metadata) {
+    MetadataPublisher(MetadataCache metadata) {
         this.metadata = metadata;
     }
 

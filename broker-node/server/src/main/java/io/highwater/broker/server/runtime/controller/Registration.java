@@ -8,7 +8,7 @@ import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Registration {
             Controller controller,
             int nodeId,
             @Nullable String rack,
-            Storage storage,
+            LogManager storage,
             List<Address> addresses,
             SecureRandom random) {
         this.controller = controller;

@@ -16,12 +16,12 @@ import java.util.function.Function;
 /// What this node asks the active controller to decide about its replicas, wherever that controller is.
 public final class ReplicaDecisions {
     private static final short ALTER_VERSION = 3;
-    private static final int PATIENCE_MS = 5_000;
+    private static final int TIMEOUT_MS = 5_000;
 
-    private final ControllerHost host;
+    private final QuorumController host;
     private final Controller controller;
 
-    public ReplicaDecisions(ControllerHost host, Controller controller) {
+    public ReplicaDecisions(QuorumController host, Controller controller) {
         this.host = host;
         this.controller = controller;
     }
@@ -31,7 +31,7 @@ public final class ReplicaDecisions {
         return ask(
                 image -> controller.alterPartition(image, request, ALTER_VERSION),
                 new PeerRequest<>(
-                        ApiKey.ALTER_PARTITION, ALTER_VERSION, request, AlterPartitionResponse::read, PATIENCE_MS));
+                        ApiKey.ALTER_PARTITION, ALTER_VERSION, request, AlterPartitionResponse::read, TIMEOUT_MS));
     }
 
     /// Tells where replicas of this node are.
@@ -43,7 +43,7 @@ public final class ReplicaDecisions {
                         (short) 0,
                         request,
                         AssignReplicasToDirsResponse::read,
-                        PATIENCE_MS));
+                        TIMEOUT_MS));
     }
 
     private <R extends Message> CompletionStage<R> ask(

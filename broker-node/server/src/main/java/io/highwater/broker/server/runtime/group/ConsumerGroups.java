@@ -8,8 +8,8 @@ import io.highwater.broker.core.group.consumer.ConsumerSettings;
 import io.highwater.broker.core.group.state.Topic;
 import io.highwater.broker.core.group.state.Topics;
 import io.highwater.broker.protocol.Uuid;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.util.Map;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 ///
 /// Thread-safety: any thread.
 public final class ConsumerGroups implements Topics {
-    private final ClusterMetadata metadata;
-    private final LiveSettings live;
+    private final MetadataCache metadata;
+    private final DynamicBrokerConfig live;
     private final boolean isListed;
     private volatile View view;
 
@@ -30,7 +30,8 @@ public final class ConsumerGroups implements Topics {
 
     /// @param configured what the node's configuration says
     /// @param isListed   whether `group.coordinator.rebalance.protocols` has the protocol
-    public ConsumerGroups(ClusterMetadata metadata, LiveSettings live, ConsumerSettings configured, boolean isListed) {
+    public ConsumerGroups(
+            MetadataCache metadata, DynamicBrokerConfig live, ConsumerSettings configured, boolean isListed) {
         this.metadata = metadata;
         this.live = live;
         this.isListed = isListed;

@@ -18,8 +18,8 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Removal;
 import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.storage.Copies;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.FutureLogs;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.file.Path;
@@ -43,11 +43,11 @@ final class DirectoryMove implements FutureReplica {
 
     private final Partition partition;
     private final Path target;
-    private final Storage storage;
+    private final LogManager storage;
     private final Background background;
     private final ReplicationThrottle throttle;
-    private final DirectoryMoves.Reopening reopening;
-    private Copies.@Nullable Copy copy;
+    private final ReplicaAlterLogDirsManager.Reopening reopening;
+    private FutureLogs.@Nullable Copy copy;
     private boolean isOnDisk;
     private boolean isCancelled;
     /// Whether something in the background is about to come back here.
@@ -58,10 +58,10 @@ final class DirectoryMove implements FutureReplica {
     DirectoryMove(
             Partition partition,
             Path target,
-            Storage storage,
+            LogManager storage,
             Background background,
             ReplicationThrottle throttle,
-            DirectoryMoves.Reopening reopening) {
+            ReplicaAlterLogDirsManager.Reopening reopening) {
         this.partition = partition;
         this.target = target;
         this.storage = storage;
@@ -129,7 +129,7 @@ final class DirectoryMove implements FutureReplica {
     private void dropUncommitted(PartitionLog log) {
         if (partition.isInUse()) {
             partition
-                    .upkeep()
+                    .maintenance()
                     .deleteLater(log.truncateTo(
                             partition.highWatermark(), partition.shard().nowMs()));
         }
@@ -137,11 +137,11 @@ final class DirectoryMove implements FutureReplica {
 
     // --- while the partition is in use
 
-    private void next(Copies.Copy to) {
+    private void next(FutureLogs.Copy to) {
         attempt(() -> step(to));
     }
 
-    private void step(Copies.Copy to) {
+    private void step(FutureLogs.Copy to) {
         if (hasEnded) {
             return;
         }
@@ -157,7 +157,7 @@ final class DirectoryMove implements FutureReplica {
         copyMore(to);
     }
 
-    private void copyMore(Copies.Copy to) {
+    private void copyMore(FutureLogs.Copy to) {
         PartitionLog log = to.log();
         beginWhereItBegins(log);
         if (partition.tiering().isCold(log.nextOffset())) {
@@ -180,7 +180,7 @@ final class DirectoryMove implements FutureReplica {
         }
     }
 
-    private void skipTiered(Copies.Copy to) {
+    private void skipTiered(FutureLogs.Copy to) {
         LogTiering own = partition.log().tiering();
         RemoteLogAuxState auxState =
                 own.auxState(partition.log().localStartOffset()).inManifest(own.manifestRevision());
@@ -194,14 +194,14 @@ final class DirectoryMove implements FutureReplica {
                 },
                 saved -> {
                     partition
-                            .upkeep()
+                            .maintenance()
                             .deleteLater(tiering.beginAt(
                                     saved, start, partition.shard().nowMs()));
                     next(to);
                 });
     }
 
-    private void copied(Copies.Copy to, ByteBuf bytes) {
+    private void copied(FutureLogs.Copy to, ByteBuf bytes) {
         AppendResult result = append(to.log(), bytes);
         throttle.copied(bytes.readableBytes(), partition.shard().monotonicMs());
         if (result.error() == ErrorCode.NONE) {
@@ -213,7 +213,7 @@ final class DirectoryMove implements FutureReplica {
     }
 
     /// The copy is forced while the partition is in use, so that little is left for the moment when it is not.
-    private void force(Copies.Copy to) {
+    private void force(FutureLogs.Copy to) {
         isOnDisk = true;
         Optional<FlushTask> flush = to.log().prepareFlush();
         if (flush.isEmpty()) {
@@ -233,7 +233,7 @@ final class DirectoryMove implements FutureReplica {
 
     // --- while it is closed
 
-    private void takeOver(Copies.Copy to) {
+    private void takeOver(FutureLogs.Copy to) {
         long highWatermark = partition.highWatermark();
         hasEnded = true;
         partition.moveEnded(this);
@@ -262,7 +262,7 @@ final class DirectoryMove implements FutureReplica {
     }
 
     /// Returns whether nothing is missing.
-    private boolean copyRest(Copies.Copy to) {
+    private boolean copyRest(FutureLogs.Copy to) {
         try {
             beginWhereItBegins(to.log());
             while (to.log().nextOffset() < partition.nextOffset()) {
@@ -278,7 +278,7 @@ final class DirectoryMove implements FutureReplica {
         }
     }
 
-    private void adopt(Copies.Copy to, long highWatermark) {
+    private void adopt(FutureLogs.Copy to, long highWatermark) {
         try {
             to.log().close();
             remove(storage.copies().adopt(partition.topicId(), to, highWatermark));
@@ -302,7 +302,7 @@ final class DirectoryMove implements FutureReplica {
         long start = partition.logStartOffset();
         if (log.nextOffset() < start) {
             partition
-                    .upkeep()
+                    .maintenance()
                     .deleteLater(log.truncateFully(start, partition.shard().nowMs()));
         } else {
             log.deleteRecords(start);

@@ -6,9 +6,9 @@ import io.highwater.broker.server.runtime.cluster.OfflinePartitions;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shards;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +22,16 @@ public final class PartitionCloser {
 
     private final Shards shards;
     private final Background background;
-    private final Storage storage;
+    private final LogManager storage;
     private final Partitions partitions;
     private final OfflinePartitions offline;
 
     public PartitionCloser(
-            Shards shards, Background background, Storage storage, Partitions partitions, OfflinePartitions offline) {
+            Shards shards,
+            Background background,
+            LogManager storage,
+            Partitions partitions,
+            OfflinePartitions offline) {
         this.shards = shards;
         this.background = background;
         this.storage = storage;
@@ -53,7 +57,7 @@ public final class PartitionCloser {
     private CompletableFuture<List<Partition>> stopAll() {
         return partitions
                 .askAll(shards.first(), partition -> partition)
-                .thenCompose(all -> Gather.allOf(
+                .thenCompose(all -> ScatterGather.allOf(
                                 shards.first(),
                                 all.stream()
                                         .<CompletionStage<?>>map(

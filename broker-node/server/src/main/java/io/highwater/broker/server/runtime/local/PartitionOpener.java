@@ -13,10 +13,10 @@ import io.highwater.broker.server.runtime.partition.Flushes;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Background;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.shard.Shards;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class PartitionOpener {
     private final Shards shards;
     private final Background background;
     private final Flushes flushes;
-    private final Storage storage;
+    private final LogManager storage;
     private final Partitions partitions;
     private final OfflinePartitions offline;
     private final LogMetrics metrics;
@@ -72,7 +72,7 @@ final class PartitionOpener {
     PartitionOpener(
             Shards shards,
             Background background,
-            Storage storage,
+            LogManager storage,
             Partitions partitions,
             OfflinePartitions offline,
             LogMetrics metrics,
@@ -115,11 +115,11 @@ final class PartitionOpener {
                     for (int i = 0; i < logs.size(); i++) {
                         steps.add(begin(shard, some.get(i), logs.get(i), request));
                     }
-                    return Gather.allOf(shard, steps);
+                    return ScatterGather.allOf(shard, steps);
                 });
     }
 
-    private CompletionStage<Storage.Opened> openLog(TopicPartition id, Request request, long nowMs) {
+    private CompletionStage<LogManager.Opened> openLog(TopicPartition id, Request request, long nowMs) {
         try {
             LogConfig config = LogConfig.of(request.settings());
             return CompletableFuture.completedFuture(
@@ -130,7 +130,7 @@ final class PartitionOpener {
     }
 
     private CompletionStage<Void> begin(
-            Shard shard, TopicPartition id, CompletionStage<Storage.Opened> log, Request request) {
+            Shard shard, TopicPartition id, CompletionStage<LogManager.Opened> log, Request request) {
         return log.thenCompose(opened -> makeDurable(shard, opened))
                 .thenAccept(opened -> {
                     offline.remove(id);
@@ -144,7 +144,7 @@ final class PartitionOpener {
 
     /// What recovery found may never have left the page cache: a producer that sends it again is told that it is
     /// there, so it must be on the disk.
-    private CompletionStage<Storage.Opened> makeDurable(Shard shard, Storage.Opened opened) {
+    private CompletionStage<LogManager.Opened> makeDurable(Shard shard, LogManager.Opened opened) {
         PartitionLog log = opened.log();
         Optional<FlushTask> flush = log.recoveryPoint() < log.nextOffset() ? log.prepareFlush() : Optional.empty();
         if (flush.isEmpty()) {
@@ -167,7 +167,7 @@ final class PartitionOpener {
                 });
     }
 
-    private void add(Request request, Storage.Opened opened, Shard shard) {
+    private void add(Request request, LogManager.Opened opened, Shard shard) {
         var partition = new Partition(
                 request.topicId(), opened.log(), opened.highWatermark(), shard, background, flushes, metrics);
         partition.listeners().onFault(cause -> failDirectoryOf(partition, cause));

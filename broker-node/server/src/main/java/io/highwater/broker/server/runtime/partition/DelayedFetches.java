@@ -44,9 +44,9 @@ public final class DelayedFetches {
         watches.remove(watch);
     }
 
-    /// Whether a request waits for followers to get the log from this offset on; see [Leading#appendDeferred].
+    /// Whether a request waits for followers to get the log from this offset on; see [LeaderRole#appendDeferred].
     public boolean isAwaitedFrom(long offset) {
-        return !(partition.role() instanceof Leading leading) || offset < leading.deferredFrom();
+        return !(partition.role() instanceof LeaderRole leading) || offset < leading.deferredFrom();
     }
 
     void appended(int bytes) {

@@ -14,14 +14,14 @@ import java.util.concurrent.CompletionStage;
 /// Thread-safety: none; owned by the partition's shard. Source: KIP-107.
 final class LowWatermark {
     private final PartitionLeader leader;
-    private final AppendWaiters deletions;
+    private final DelayedProduces deletions;
 
     /// By node id; 0 where there is none.
     private final Map<Integer, Long> starts = new HashMap<>();
 
     LowWatermark(Shard shard, PartitionLeader leader) {
         this.leader = leader;
-        this.deletions = new AppendWaiters(shard);
+        this.deletions = new DelayedProduces(shard);
     }
 
     /// Completes when no follower in sync has records before `offset`, or with the reason why that is not known.

@@ -12,7 +12,7 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.metrics.LogMetrics;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,10 +39,10 @@ public final class Partition {
     private final LogEpochs epochs;
     private final Shard shard;
     private final LogMetrics metrics;
-    private final ProduceLane lane;
+    private final ValidationQueue validation;
     private final GroupCommit commit;
     private final PartitionCompaction compaction;
-    private final PartitionUpkeep upkeep;
+    private final PartitionMaintenance maintenance;
     private final PartitionTiering tiering;
     private final PartitionReader reader;
     private final DelayedFetches fetches = new DelayedFetches(this);
@@ -70,10 +70,10 @@ public final class Partition {
         this.epochs = new LogEpochs(log);
         this.shard = shard;
         this.metrics = metrics;
-        this.lane = new ProduceLane(shard, background, log::config);
+        this.validation = new ValidationQueue(shard, background, log::config);
         this.commit = new GroupCommit(this, flushes);
         this.compaction = new PartitionCompaction(this, background);
-        this.upkeep = new PartitionUpkeep(this, background);
+        this.maintenance = new PartitionMaintenance(this, background);
         this.tiering = new PartitionTiering(this, background);
         this.reader = new PartitionReader(this, epochs);
         this.role = new Leaderless(-1, Math.clamp(highWatermark, log.localStartOffset(), log.nextOffset()));
@@ -114,12 +114,12 @@ public final class Partition {
 
     /// Whether this node leads it.
     public boolean isLeader() {
-        return role instanceof Leading;
+        return role instanceof LeaderRole;
     }
 
     /// Where the log is, for checkpoints.
-    public Storage.Position position() {
-        return new Storage.Position(id, topicId, log.recoveryPoint(), logStartOffset(), highWatermark());
+    public LogManager.Position position() {
+        return new LogManager.Position(id, topicId, log.recoveryPoint(), logStartOffset(), highWatermark());
     }
 
     /// Whether the disk under this partition failed.
@@ -148,8 +148,8 @@ public final class Partition {
     }
 
     /// Its retention, its producers and the search for damage.
-    public PartitionUpkeep upkeep() {
-        return upkeep;
+    public PartitionMaintenance maintenance() {
+        return maintenance;
     }
 
     /// Its history in the object store.
@@ -201,7 +201,7 @@ public final class Partition {
             listeners.checkpointDue();
             startMoved();
         }
-        if (role instanceof Leading leading) {
+        if (role instanceof LeaderRole leading) {
             leading.reconfigure(minInsyncReplicas);
         }
         // Another flush mode may count more of the log as durable.
@@ -220,15 +220,15 @@ public final class Partition {
     /// @param start what the controller decided and what is configured; how far the log is comes from here
     public void lead(LeaderStart start, InSyncReplicaChanges changes) {
         long highWatermark = highWatermark();
-        var leading = new Leading(
-                this, new PartitionLeader(start.at(highWatermark, log), shard.monotonicMs()), changes, lane);
+        var leading = new LeaderRole(
+                this, new PartitionLeader(start.at(highWatermark, log), shard.monotonicMs()), changes, validation);
         change(leading);
         leading.begun(highWatermark);
     }
 
     /// Another node leads it.
     public void follow(int leaderId, int leaderEpoch) {
-        change(new Following(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));
+        change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));
     }
 
     /// It has no leader.
@@ -250,8 +250,8 @@ public final class Partition {
 
     private static void end(Role role, AppendOutcome answer) {
         switch (role) {
-            case Leading leading -> leading.end(answer);
-            case Following following -> following.end();
+            case LeaderRole leading -> leading.end(answer);
+            case FollowerRole following -> following.end();
             case Leaderless _ -> {}
         }
     }
@@ -261,13 +261,13 @@ public final class Partition {
     }
 
     /// How this node leads the partition; empty when it does not.
-    public Optional<Leading> leading() {
-        return role instanceof Leading leading ? Optional.of(leading) : Optional.empty();
+    public Optional<LeaderRole> leading() {
+        return role instanceof LeaderRole leading ? Optional.of(leading) : Optional.empty();
     }
 
     /// How this node follows the leader of the partition; empty when it does not.
-    public Optional<Following> following() {
-        return role instanceof Following following && isInUse() ? Optional.of(following) : Optional.empty();
+    public Optional<FollowerRole> following() {
+        return role instanceof FollowerRole following && isInUse() ? Optional.of(following) : Optional.empty();
     }
 
     // --- append
@@ -275,12 +275,12 @@ public final class Partition {
     /// Appends one batch of a client. Completes on this shard.
     ///
     /// @param batch      must stay valid until `onConsumed` has run, or this has failed with an exception
-    /// @param enlistment null when the request names no transaction; then the batch must not be transactional
+    /// @param verifier null when the request names no transaction; then the batch must not be transactional
     /// @param onConsumed runs once on this shard, when the batch is in the log or refused
     public CompletionStage<AppendOutcome> append(
-            ByteBuf batch, short acks, int timeoutMs, @Nullable Enlistment enlistment, Runnable onConsumed) {
-        if (role instanceof Leading leading) {
-            return leading.produce(batch, new Leading.Terms(acks, timeoutMs, enlistment, onConsumed));
+            ByteBuf batch, short acks, int timeoutMs, @Nullable TransactionVerifier verifier, Runnable onConsumed) {
+        if (role instanceof LeaderRole leading) {
+            return leading.produce(batch, new LeaderRole.ProduceParams(acks, timeoutMs, verifier, onConsumed));
         }
         onConsumed.run();
         return notLeader();
@@ -289,7 +289,7 @@ public final class Partition {
     /// Appends the batch of a coordinator of this node. The buffer must stay valid until this returns, not
     /// longer. Completes on this shard.
     public CompletionStage<AppendOutcome> appendInternal(ByteBuf batch) {
-        return role instanceof Leading leading
+        return role instanceof LeaderRole leading
                 ? leading.append(batch, ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL)
                 : notLeader();
     }
@@ -304,7 +304,7 @@ public final class Partition {
         if (bytes > 0) {
             metrics.appended(bytes);
         }
-        upkeep.countProducers();
+        maintenance.countProducers();
         commit.appended(bytes, rolled);
         if (rolled) {
             tiering.changed();
@@ -334,8 +334,8 @@ public final class Partition {
     /// More of the log is durable.
     void durable() {
         switch (role) {
-            case Leading leading -> leading.durable();
-            case Following following -> following.durable();
+            case LeaderRole leading -> leading.durable();
+            case FollowerRole following -> following.durable();
             case Leaderless _ -> {}
         }
     }
@@ -346,7 +346,7 @@ public final class Partition {
                 .addKeyValue("partition", id)
                 .addKeyValue("error", cause.getMessage())
                 .log("the disk is full; records wait for room");
-        if (role instanceof Leading leading) {
+        if (role instanceof LeaderRole leading) {
             leading.failWaiting(
                     AppendOutcome.failed(ErrorCode.KAFKA_STORAGE_ERROR, "The disk is full: " + cause.getMessage()));
         }

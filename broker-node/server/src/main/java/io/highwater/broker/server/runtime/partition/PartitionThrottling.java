@@ -30,14 +30,14 @@ public final class PartitionThrottling {
 
     /// Whether this leader throttles a follower: when the leader is throttled, all that producers do not wait for.
     public boolean isThrottledFor(int follower) {
-        return partition.role() instanceof Leading leading
+        return partition.role() instanceof LeaderRole leading
                 && leaders.contains(leading.rules().self())
                 && isBehind(follower);
     }
 
     /// Whether this node leads, and the follower is not in sync.
     public boolean isBehind(int follower) {
-        return partition.role() instanceof Leading leading
+        return partition.role() instanceof LeaderRole leading
                 && !leading.rules().state().inSync().contains(follower);
     }
 }

@@ -80,7 +80,7 @@ public final class PartitionTiering {
     /// @throws DirectoryFaultException when the disk fails
     public void prepareSegments(long rollIntervalMs) {
         long nowMs = partition.shard().nowMs();
-        partition.upkeep().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
+        partition.maintenance().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
         try {
             if (partition.shard().monotonicMs() >= nextRollMs && log.tiering().rollIfExpired(nowMs)) {
                 nextRollMs = partition.shard().monotonicMs() + rollIntervalMs;
@@ -119,12 +119,12 @@ public final class PartitionTiering {
                 .thenAccept(saved -> {
                     if (isUnchanged(leaderEpoch) && (!skips || log.nextOffset() == end)) {
                         partition
-                                .upkeep()
+                                .maintenance()
                                 .deleteLater(tiering.beginAt(
                                         saved, startOffset, partition.shard().nowMs()));
-                        partition.upkeep().countProducers();
+                        partition.maintenance().countProducers();
                         partition.following().ifPresent(following -> following.committed(saved.offset()));
-                        partition.leading().filter(_ -> skips).ifPresent(Leading::skipped);
+                        partition.leading().filter(_ -> skips).ifPresent(LeaderRole::skipped);
                     } else {
                         tiering.discard(saved);
                     }

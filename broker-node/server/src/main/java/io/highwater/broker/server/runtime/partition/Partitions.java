@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.partition;
 
 import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.TopicPartition;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.shard.Shards;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class Partitions {
 
     /// Asks something of every partition of the node; completes on `home`.
     public <T> CompletionStage<List<T>> askAll(Shard home, Function<Partition, T> question) {
-        return Gather.gather(home, shards.all(), shard -> shard, shard -> {
+        return ScatterGather.gather(home, shards.all(), shard -> shard, shard -> {
                     List<T> answers = new ArrayList<>();
                     byShard.get(shard.id()).values().forEach(partition -> answers.add(question.apply(partition)));
                     return CompletableFuture.completedFuture(answers);
@@ -55,14 +55,14 @@ public final class Partitions {
     /// As [#askAll], but the shards serve their clients in between: 10,000 partitions take a tenth of a second. A
     /// partition that comes or goes meanwhile may be left out.
     public <T> CompletionStage<List<T>> survey(Shard home, Function<Partition, T> question) {
-        return Gather.gather(home, shards.all(), shard -> shard, shard -> surveyOwn(shard, question))
+        return ScatterGather.gather(home, shards.all(), shard -> shard, shard -> surveyOwn(shard, question))
                 .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
     }
 
     private <T> CompletionStage<List<T>> surveyOwn(Shard shard, Function<Partition, T> question) {
         Map<TopicPartition, Partition> own = byShard.get(shard.id());
         var answers = new ArrayList<T>(own.size());
-        return Gather.gatherInTurns(shard, new ArrayList<>(own.keySet()), _ -> shard, id -> {
+        return ScatterGather.gatherInTurns(shard, new ArrayList<>(own.keySet()), _ -> shard, id -> {
                     Partition partition = own.get(id);
                     if (partition != null) {
                         answers.add(question.apply(partition));
@@ -75,7 +75,7 @@ public final class Partitions {
     /// Only on the shard that owns the partition.
     public void add(Partition partition) {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
-        partition.upkeep().onProducers(producers::changed);
+        partition.maintenance().onProducers(producers::changed);
         partition.tiering().openWith(tiers);
     }
 
@@ -84,8 +84,8 @@ public final class Partitions {
     public Partition remove(TopicPartition id) {
         Partition removed = byShard.get(shards.of(id).id()).remove(id);
         if (removed != null) {
-            producers.changed(-removed.upkeep().producers());
-            removed.upkeep().onProducers(_ -> {});
+            producers.changed(-removed.maintenance().producers());
+            removed.maintenance().onProducers(_ -> {});
         }
         return removed;
     }

@@ -55,7 +55,7 @@ final class ProducerBudget {
                         home,
                         partition -> Map.entry(
                                 partition.id().topic(),
-                                partition.upkeep().producerActivity().toArray()))
+                                partition.maintenance().producerActivity().toArray()))
                 .thenCompose(this::forgetOldest)
                 .whenComplete((forgotten, _) -> {
                     makingRoom.set(false);
@@ -86,7 +86,7 @@ final class ProducerBudget {
                     long[] times = byTopic.get(partition.id().topic());
                     return times == null || times.length <= share
                             ? 0
-                            : partition.upkeep().forgetProducers(times[times.length - share - 1], 0);
+                            : partition.maintenance().forgetProducers(times[times.length - share - 1], 0);
                 })
                 .thenApply(forgotten ->
                         forgotten.stream().mapToInt(Integer::intValue).sum());

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.partition;
 
 /// What this node's replica is to its partition. It changes with the leader epoch; the log stays.
-public sealed interface Role permits Leading, Following, Leaderless {
+public sealed interface Role permits LeaderRole, FollowerRole, Leaderless {
     /// The epoch in which it has this role.
     int leaderEpoch();
 

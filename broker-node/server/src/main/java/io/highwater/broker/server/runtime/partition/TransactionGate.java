@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: none; owned by the partition's shard. Source: KIP-890, KIP-1228.
 public final class TransactionGate {
     private final Partition partition;
-    private final Leading leading;
+    private final LeaderRole leading;
 
     /// By producer id; there while the coordinator is asked.
     private final Map<Long, Line> lines = new HashMap<>();
 
-    private record Write(ProducerIdAndEpoch producer, Enlistment enlistment, CompletableFuture<ErrorCode> verdict) {}
+    private record Write(
+            ProducerIdAndEpoch producer, TransactionVerifier verifier, CompletableFuture<ErrorCode> verdict) {}
 
     private static final class Line {
         private final List<Write> writes = new ArrayList<>();
@@ -39,17 +40,17 @@ public final class TransactionGate {
         private boolean isOvertaken;
     }
 
-    TransactionGate(Partition partition, Leading leading) {
+    TransactionGate(Partition partition, LeaderRole leading) {
         this.partition = partition;
         this.leading = leading;
     }
 
     /// Calls `write` on this shard when it is the producer's turn. With `NONE` it must append at once or not at all.
     public <T> CompletionStage<T> enter(
-            ProducerIdAndEpoch producer, Enlistment enlistment, Function<ErrorCode, CompletionStage<T>> write) {
+            ProducerIdAndEpoch producer, TransactionVerifier verifier, Function<ErrorCode, CompletionStage<T>> write) {
         var verdict = new CompletableFuture<ErrorCode>();
         CompletionStage<T> written = verdict.thenCompose(write);
-        admit(new Write(producer, enlistment, verdict));
+        admit(new Write(producer, verifier, verdict));
         return written;
     }
 
@@ -75,7 +76,7 @@ public final class TransactionGate {
         var line = new Line();
         line.writes.add(first);
         lines.put(first.producer().id(), line);
-        first.enlistment()
+        first.verifier()
                 .enlist(first.producer(), partition)
                 .thenAcceptAsync(answer -> answered(first.producer(), line, answer), partition.shard());
     }

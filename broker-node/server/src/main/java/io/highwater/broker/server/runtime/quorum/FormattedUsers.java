@@ -30,7 +30,7 @@ public final class FormattedUsers {
                     throw new DamagedMetadataException(
                             file, "the checksum at record %s is wrong".formatted(batch.baseOffset()));
                 }
-                MetadataFold.read(batch, records);
+                MetadataLoader.read(batch, records);
             }
         }
         return records.stream()

@@ -4,8 +4,8 @@ import io.highwater.broker.core.raft.LogPosition;
 import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.store.Disk;
-import io.highwater.broker.server.runtime.quorum.MetadataFold.Folded;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.quorum.MetadataLoader.Folded;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ public record OpenedMetadata(
     ///
     /// @throws DamagedMetadataException     when no other node is known to have what is missing
     /// @throws UnsupportedMetadataException when the cluster uses features that this program cannot run
-    public static OpenedMetadata open(Storage storage, long nowMs) {
+    public static OpenedMetadata open(LogManager storage, long nowMs) {
         Optional<MetadataPreview> preview = storage.metadataFolder()
                 .map(folder -> MetadataPreview.of(storage.directories().metadataDisk(), folder));
         preview.ifPresent(MetadataPreview::requireSupported);
@@ -45,7 +45,7 @@ public record OpenedMetadata(
         return read(storage, nowMs, false);
     }
 
-    private static OpenedMetadata read(Storage storage, long nowMs, boolean needsSnapshot) {
+    private static OpenedMetadata read(LogManager storage, long nowMs, boolean needsSnapshot) {
         PartitionLog log = storage.openMetadataLog(nowMs);
         try {
             // No scrub comes by this log, and the checksums do not cover offsets, epochs and indexes.
@@ -53,7 +53,7 @@ public record OpenedMetadata(
             var snapshots = new Snapshots(storage.directories().metadataDisk(), log.directory());
             Disk disk = storage.directories().metadataDisk();
             var flushedEnd = new FlushedEnd(disk, log.directory());
-            if (QuorumState.isForeign(disk, log.directory())) {
+            if (QuorumStateStore.isForeign(disk, log.directory())) {
                 // Apache Kafka may have cut off what was never committed.
                 flushedEnd.fall(log.nextOffset());
             }
@@ -69,7 +69,7 @@ public record OpenedMetadata(
             }
             // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
             log.deleteRecords(snapshot.offset());
-            return new OpenedMetadata(log, snapshots, flushedEnd, MetadataFold.all(log, snapshots), needsSnapshot);
+            return new OpenedMetadata(log, snapshots, flushedEnd, MetadataLoader.all(log, snapshots), needsSnapshot);
         } catch (RuntimeException e) {
             log.abandon();
             throw e;
@@ -81,7 +81,7 @@ public record OpenedMetadata(
         boolean isOlder = log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch();
         if (isOlder && log.nextOffset() > snapshot.offset()) {
             // The file of epochs may be damaged, so records are dropped only if they say the same.
-            var beyond = MetadataFold.soundBatches(log, snapshot.offset());
+            var beyond = MetadataLoader.soundBatches(log, snapshot.offset());
             return !beyond.isEmpty()
                     && beyond.stream().allMatch(batch -> batch.partitionLeaderEpoch() < snapshot.epoch());
         }

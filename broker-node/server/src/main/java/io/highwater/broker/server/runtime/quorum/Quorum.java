@@ -35,7 +35,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
-/// This node's part in the quorum of the metadata log: carries out what [Raft] decides. [RaftLoop] gives it the events.
+/// This node's part in the quorum of the metadata log: carries out what [Raft] decides. [RaftDriver] gives it the
+/// events.
 ///
 /// Thread-safety: public methods from anywhere unless they say otherwise; the rest is owned by the controller's
 /// shard.
@@ -47,15 +48,15 @@ public final class Quorum {
     private final VoterSet configured;
     private final QuorumAddresses addresses;
     private final MetadataLog log;
-    private final QuorumQuestions questions;
+    private final RaftRequestMapper questions;
     private final Peers peers;
     private final Shard shard;
     private final Background background;
     private final Raft raft;
-    private final RaftLoop loop;
+    private final RaftDriver loop;
     private final Map<Long, CompletableFuture<RaftResponse>> questioners = new HashMap<>();
     private final Map<Long, CompletableFuture<VotersChanged>> changes = new HashMap<>();
-    private final Refusals refusals;
+    private final RefusingVoters refusals;
     private final OwnVote ownVote;
     private QuorumListener listener = new Silence();
     private long tokens;
@@ -98,8 +99,8 @@ public final class Quorum {
         this.configured = configured;
         this.addresses = new QuorumAddresses(addresses);
         this.log = log;
-        var state = new QuorumState(disk, log.log().directory());
-        this.questions = new QuorumQuestions(
+        var state = new QuorumStateStore(disk, log.log().directory());
+        this.questions = new RaftRequestMapper(
                 clusterId, settings.fetchTimeoutMs(), settings.fetchMaxWaitMs(), () -> voter(self.id()), this::learn);
         this.peers = peers;
         this.shard = shard;
@@ -109,9 +110,10 @@ public final class Quorum {
         boolean isAlone = voters.size() == 1 && voters.contains(self);
         ElectionState persisted = state.read(log.end().epoch(), isAlone);
         this.raft = new Raft(self, configured, log, persisted, settings, random, shard.monotonicMs());
-        this.refusals = new Refusals(self.id());
+        this.refusals = new RefusingVoters(self.id());
         this.ownVote = new OwnVote(self, log, this.addresses, raft::voters, this::tellLeader, shard);
-        this.loop = new RaftLoop(raft, state, log, shard, background, this::carryOut, error -> listener.failed(error));
+        this.loop =
+                new RaftDriver(raft, state, log, shard, background, this::carryOut, error -> listener.failed(error));
     }
 
     /// Begins to take part.
@@ -327,7 +329,8 @@ public final class Quorum {
         ask(peer.get(), request, questions.of(node, request));
     }
 
-    private <R extends Message> void ask(Peer peer, RaftRequest request, QuorumQuestions.Question<R> question) {
+    private <R extends Message> void ask(
+            Peer peer, RaftRequest request, RaftRequestMapper.OutboundRequest<R> question) {
         peers.ask(shard, peer, question.request()).thenApply(question.meaning()).whenComplete((answer, error) -> {
             if (error == null) {
                 loop.offer(new RaftEvent.Answered(peer.id(), request, answer), bytes(answer));

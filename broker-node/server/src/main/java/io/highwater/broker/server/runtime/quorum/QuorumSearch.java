@@ -15,7 +15,7 @@ import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.Peers;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class QuorumSearch {
     public CompletionStage<VoterSet> voters() {
         var request = new DescribeQuorumRequest()
                 .topics(List.of(new DescribeQuorumRequest.TopicData()
-                        .topicName(QuorumAnswers.TOPIC)
+                        .topicName(RaftRequestHandler.TOPIC)
                         .partitions(List.of(new DescribeQuorumRequest.PartitionData()))));
         return ask(new PeerRequest<>(
                         ApiKey.DESCRIBE_QUORUM, (short) 2, request, DescribeQuorumResponse::read, TIMEOUT_MS))
@@ -76,7 +76,7 @@ public final class QuorumSearch {
                 .handle((answer, error) ->
                         error == null && answer.errorCode() == ErrorCode.INCONSISTENT_CLUSTER_ID.code());
         List<Peer> voters = servers.stream().filter(server -> server.id() >= 0).toList();
-        return shard.ask(() -> Gather.gather(shard, voters, _ -> shard, isOutside))
+        return shard.ask(() -> ScatterGather.gather(shard, voters, _ -> shard, isOutside))
                 .thenApply(answers ->
                         answers.stream().filter(Boolean::booleanValue).count());
     }

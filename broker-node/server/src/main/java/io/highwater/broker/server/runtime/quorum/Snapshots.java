@@ -160,7 +160,7 @@ public final class Snapshots {
                         file, "the offset or epoch of record %s is wrong; the records are whole".formatted(nextOffset));
             }
             nextOffset += batch.lastOffsetDelta() + 1L;
-            MetadataFold.read(batch, records);
+            MetadataLoader.read(batch, records);
             voters = QuorumRecords.voters(batch).map(found -> found.voters()).orElse(voters);
             whole = QuorumRecords.isSnapshotFooter(batch);
         }

@@ -5,7 +5,7 @@ import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.quota.Meters;
 import io.highwater.broker.core.quota.SlidingRate;
 import io.highwater.broker.server.metrics.QuotaMetrics;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.shard.Background;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -26,7 +26,7 @@ public final class ConnectionRates {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionRates.class);
     private static final String QUOTA = "connection_creation_rate";
 
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final QuotaMetrics metrics;
     private final Background background;
     private final long longestMs;
@@ -37,7 +37,7 @@ public final class ConnectionRates {
     private final Meters<String, SlidingRate> rates;
 
     public ConnectionRates(
-            ClusterMetadata metadata,
+            MetadataCache metadata,
             Background background,
             QuotaSettings settings,
             QuotaMetrics metrics,

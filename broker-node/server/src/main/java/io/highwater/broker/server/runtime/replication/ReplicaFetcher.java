@@ -9,7 +9,7 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchRequest;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.protocol.wire.BufferRecords;
-import io.highwater.broker.server.runtime.partition.Following;
+import io.highwater.broker.server.runtime.partition.FollowerRole;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
@@ -42,14 +42,14 @@ final class ReplicaFetcher {
     private static final short VERSION = 17;
     /// How long an answer may take beyond the time that the leader may keep a request. A leader whose machine has gone
     /// says nothing; one behind a slow line gets more time with every failure.
-    private static final int SHORTEST_PATIENCE_MS = 2_000;
+    private static final int SHORTEST_TIMEOUT_MS = 2_000;
 
-    private static final int LONGEST_PATIENCE_MS = 30_000;
+    private static final int LONGEST_TIMEOUT_MS = 30_000;
     /// The node that learns of a new leader first waits for the others to learn of it.
     private static final int EPOCH_PAUSE_MS = 10;
 
-    private final ReplicaFetchers owner;
-    private final ReplicaFetchers.Settings settings;
+    private final ReplicaFetcherManager owner;
+    private final ReplicaFetcherManager.Settings settings;
     private final Shard shard;
     private final int leaderId;
     private final Map<Key, Entry> entries = new HashMap<>();
@@ -64,7 +64,7 @@ final class ReplicaFetcher {
     private State state = State.READY;
     private int unsafeLogs;
     private boolean reachable = true;
-    private int patienceMs = SHORTEST_PATIENCE_MS;
+    private int timeoutMs = SHORTEST_TIMEOUT_MS;
 
     private enum State {
         /// nothing is under way: partitions may be added
@@ -104,7 +104,7 @@ final class ReplicaFetcher {
         }
     }
 
-    ReplicaFetcher(ReplicaFetchers owner, Shard shard, int leaderId) {
+    ReplicaFetcher(ReplicaFetcherManager owner, Shard shard, int leaderId) {
         this.owner = owner;
         this.settings = owner.settings();
         this.shard = shard;
@@ -196,14 +196,14 @@ final class ReplicaFetcher {
                         shard,
                         leader.get(),
                         new PeerRequest<>(
-                                ApiKey.FETCH, VERSION, request, FetchResponse::read, settings.waitMs() + patienceMs))
+                                ApiKey.FETCH, VERSION, request, FetchResponse::read, settings.waitMs() + timeoutMs))
                 .whenComplete((answer, error) -> {
                     if (error == null) {
                         long tookMs = (shard.nanoTime() - askedNs) / 1_000_000;
-                        patienceMs = Math.clamp(4 * tookMs, SHORTEST_PATIENCE_MS, LONGEST_PATIENCE_MS);
+                        timeoutMs = Math.clamp(4 * tookMs, SHORTEST_TIMEOUT_MS, LONGEST_TIMEOUT_MS);
                         answered(answer);
                     } else {
-                        patienceMs = Math.min(2 * patienceMs, LONGEST_PATIENCE_MS);
+                        timeoutMs = Math.min(2 * timeoutMs, LONGEST_TIMEOUT_MS);
                         unanswered(error);
                     }
                 });
@@ -213,7 +213,7 @@ final class ReplicaFetcher {
     /// may be unsafe: a partition also brings records from another fetcher or an earlier role.
     private void watchUnsafeLogs() {
         for (Entry entry : changed) {
-            Optional<Following> following = roleOf(entry);
+            Optional<FollowerRole> following = roleOf(entry);
             if (following.isPresent() && !following.get().isSafe()) {
                 unsafeLogs++;
                 following.get().whenSafe(this::logIsSafe);
@@ -222,7 +222,7 @@ final class ReplicaFetcher {
     }
 
     /// Empty also when the partition has just got another leader, and is about to be dropped.
-    private Optional<Following> roleOf(Entry entry) {
+    private Optional<FollowerRole> roleOf(Entry entry) {
         return entry.partition.following().filter(following -> following.leaderId() == leaderId);
     }
 
@@ -248,7 +248,7 @@ final class ReplicaFetcher {
         }
         forgotten.clear();
         for (Entry entry : changed) {
-            Optional<Following> following = roleOf(entry);
+            Optional<FollowerRole> following = roleOf(entry);
             if (following.isPresent()) {
                 entry.asked = following.get().next();
                 entry.logStartOffset = entry.partition.logStartOffset();
@@ -338,12 +338,12 @@ final class ReplicaFetcher {
     }
 
     private void take(Entry entry, FollowerFetch asked, FetchResponse.PartitionData data) {
-        Optional<Following> role = entry.partition.following();
+        Optional<FollowerRole> role = entry.partition.following();
         if (role.isEmpty()) {
             drop(entry.partition);
             return;
         }
-        Following following = role.get();
+        FollowerRole following = role.get();
         ByteBuf records = data.records() instanceof BufferRecords(ByteBuf buffer) ? buffer : Unpooled.EMPTY_BUFFER;
         try {
             ErrorCode error = following.take(asked, answer(data), records);
@@ -383,7 +383,7 @@ final class ReplicaFetcher {
         return partition.throttling().isThrottled(settings.nodeId()) && !owner.isInSync(partition);
     }
 
-    private void goOn(Entry entry, Following following, FollowerFetch asked) {
+    private void goOn(Entry entry, FollowerRole following, FollowerFetch asked) {
         if (!following.next().equals(asked) || entry.partition.logStartOffset() != entry.logStartOffset) {
             changed.add(entry);
         }

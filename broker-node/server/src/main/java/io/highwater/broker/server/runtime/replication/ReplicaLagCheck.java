@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.replication;
 
 import io.highwater.broker.core.replication.ReplicationEvent;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: owned by the first shard.
 public final class ReplicaLagCheck implements AutoCloseable {
     private final Shard shard;
-    private final ClusterMetadata metadata;
+    private final MetadataCache metadata;
     private final Partitions partitions;
     private final long intervalMs;
     private volatile boolean closed;
     private Shard.@Nullable Timer timer;
 
     /// @param maxLagMs `replica.lag.time.max.ms`
-    public ReplicaLagCheck(Shard shard, ClusterMetadata metadata, Partitions partitions, long maxLagMs) {
+    public ReplicaLagCheck(Shard shard, MetadataCache metadata, Partitions partitions, long maxLagMs) {
         this.shard = shard;
         this.metadata = metadata;
         this.partitions = partitions;

@@ -15,5 +15,5 @@ public record ReplicationSetup(
         Uuid incarnationId,
         long maxLagMs,
         InSyncReplicaChanges changes,
-        ReplicaFetchers fetchers,
+        ReplicaFetcherManager fetchers,
         ReplicationMetrics metrics) {}

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.replication;
 
 import io.highwater.broker.core.replication.PartitionLeader;
-import io.highwater.broker.server.runtime.partition.Leading;
+import io.highwater.broker.server.runtime.partition.LeaderRole;
 import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public record ReplicationState(
 
     /// One for a partition that is led here, else none. On the partition's shard.
     public static List<ReplicationState> of(Partition partition) {
-        return partition.leading().map(Leading::rules).map(ReplicationState::of).stream()
+        return partition.leading().map(LeaderRole::rules).map(ReplicationState::of).stream()
                 .toList();
     }
 

@@ -19,7 +19,7 @@ public record Acquisition(
     ///
     /// @param minBytes nothing is acquired while the partition has less
     /// @param maxBytes may be exceeded by the first batch
-    public record Wish(FetchBudget demand, int minBytes, int maxBytes) {}
+    public record Params(FetchBudget demand, int minBytes, int maxBytes) {}
 
     public static Acquisition failed(ErrorCode error) {
         return new Acquisition(error, Optional.empty(), List.of(), true);

@@ -4,8 +4,8 @@ import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.core.controller.image.Features;
 import io.highwater.broker.core.group.share.ShareSettings;
 import io.highwater.broker.core.share.DeliverySettings;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// The settings of share groups as they are now: what a group has set, else what counts for this node.
 ///
 /// Thread-safety: any thread.
-public record ShareConfigs(ClusterMetadata metadata, LiveSettings live) {
+public record ShareConfigs(MetadataCache metadata, DynamicBrokerConfig live) {
     private static final int WITHOUT_DEAD_LETTERS = 1;
 
     /// Whether the cluster has share groups.

@@ -3,8 +3,8 @@ package io.highwater.broker.server.runtime.share;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.server.limit.Limits;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
-import io.highwater.broker.server.runtime.cluster.LiveSettings;
+import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.peer.Peers;
 import io.highwater.broker.server.runtime.shard.Background;
@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// The parts of a node that serve share groups, beside the group coordinators, which have the members.
-public record ShareGroups(ShareConfigs configs, ShareStates states, SharePartitions partitions, ShareOffsets offsets) {
+public record ShareGroups(
+        ShareConfigs configs, ShareStatePersister states, SharePartitionManager partitions, ShareOffsets offsets) {
     /// What they need of their node.
     ///
     /// @param creation makes a topic, and completes with the reason why it is not there, or `NONE`
@@ -21,17 +22,17 @@ public record ShareGroups(ShareConfigs configs, ShareStates states, SharePartiti
             int nodeId,
             Shards shards,
             Background background,
-            ClusterMetadata metadata,
+            MetadataCache metadata,
             Partitions partitions,
             Peers peers,
             Function<CreatableTopic, CompletionStage<ErrorCode>> creation,
             Limits limits) {}
 
     /// @param stateTopic how `__share_group_state` is created
-    public static ShareGroups of(Setup setup, LiveSettings live, CreatableTopic stateTopic) {
+    public static ShareGroups of(Setup setup, DynamicBrokerConfig live, CreatableTopic stateTopic) {
         var configs = new ShareConfigs(setup.metadata, live);
-        var states = new ShareStates(setup, stateTopic);
+        var states = new ShareStatePersister(setup, stateTopic);
         return new ShareGroups(
-                configs, states, new SharePartitions(setup, configs, states), new ShareOffsets(setup, states));
+                configs, states, new SharePartitionManager(setup, configs, states), new ShareOffsets(setup, states));
     }
 }

@@ -7,7 +7,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.runtime.cluster.EndOffsets;
 import io.highwater.broker.server.runtime.partition.Partition;
-import io.highwater.broker.server.runtime.shard.Gather;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: any thread.
 public final class ShareOffsets {
     private final ShareGroups.Setup node;
-    private final ShareStates states;
+    private final ShareStatePersister states;
 
     /// @param lag [ShareState#UNKNOWN] also when the partition's leader does not answer
     public record Position(SharePartitionKey key, TopicPartition id, StateResult stored, long lag) {}
 
-    ShareOffsets(ShareGroups.Setup node, ShareStates states) {
+    ShareOffsets(ShareGroups.Setup node, ShareStatePersister states) {
         this.node = node;
         this.states = states;
     }
@@ -61,7 +61,7 @@ public final class ShareOffsets {
 
     private CompletionStage<Map<TopicPartition, Long>> ends(Shard home, List<TopicPartition> ids) {
         var ends = new ConcurrentHashMap<TopicPartition, Long>();
-        return Gather.gather(home, ids, node.shards()::of, id -> {
+        return ScatterGather.gather(home, ids, node.shards()::of, id -> {
                     Partition partition = node.partitions().find(id);
                     if (partition != null && partition.isLeader()) {
                         ends.put(id, partition.highWatermark());

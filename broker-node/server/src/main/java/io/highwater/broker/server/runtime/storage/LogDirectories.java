@@ -122,7 +122,7 @@ public final class LogDirectories implements AutoCloseable {
     private static void identify(
             LogDirectory directory, Optional<MetaProperties> known, String cluster, int nodeId, SecureRandom random) {
         if (known.isEmpty()) {
-            if (directory.holds(Storage.METADATA)) {
+            if (directory.holds(LogManager.METADATA)) {
                 LOG.atWarn()
                         .addKeyValue("directory", directory.path())
                         .log(

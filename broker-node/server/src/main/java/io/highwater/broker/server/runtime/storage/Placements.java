@@ -81,7 +81,7 @@ final class Placements {
         return directories.online().stream()
                 .min(Comparator.comparing((LogDirectory directory) -> directories.isCordoned(directory.path()))
                         .thenComparingInt(directory -> counts.getOrDefault(directory, 0)))
-                .orElseThrow(() -> new DirectoryOfflineException(Storage.METADATA, directories.dataPaths()));
+                .orElseThrow(() -> new DirectoryOfflineException(LogManager.METADATA, directories.dataPaths()));
     }
 
     // --- names on the disk

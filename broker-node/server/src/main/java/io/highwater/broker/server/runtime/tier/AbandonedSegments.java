@@ -23,16 +23,16 @@ final class AbandonedSegments {
 
     private final Shard shard;
     private final RemoteLog remote;
-    private final Shared shared;
+    private final TieringContext context;
     private final String name;
     private final String note;
     private final Alarm alarm;
     private List<RemoteLogSegmentMetadata> watched = List.of();
 
-    AbandonedSegments(Partition partition, RemoteLog remote, Shared shared) {
+    AbandonedSegments(Partition partition, RemoteLog remote, TieringContext context) {
         this.shard = partition.shard();
         this.remote = remote;
-        this.shared = shared;
+        this.context = context;
         this.name = "history of " + partition.id();
         this.note = remote.folder() + "abandoned.txt";
         this.alarm = new Alarm(shard, this::look);
@@ -67,17 +67,17 @@ final class AbandonedSegments {
     private void look() {
         List<RemoteLogSegmentMetadata> asked = watched;
         if (asked.isEmpty()) {
-            shared.metadata().stalls().end(name);
+            context.metadata().stalls().end(name);
             return;
         }
-        shared.catalogue()
+        context.catalogue()
                 .submit(shard, 0, () -> remote.store().read(note, 0, 1, (_, _) -> {}))
                 .whenComplete((isThere, error) -> {
                     if (error == null && asked.equals(watched)) {
                         tell(isThere);
                     }
                     if (error != null || isThere) {
-                        alarm.ringBy(shard.monotonicMs() + shared.live().get(Settings.REMOTE_INTERVAL_MS));
+                        alarm.ringBy(shard.monotonicMs() + context.live().get(Settings.REMOTE_INTERVAL_MS));
                     }
                 });
     }
@@ -88,8 +88,8 @@ final class AbandonedSegments {
                                 + " but not served; %s in %s lists them: copy what you need, then delete that list")
                         .formatted(watched.size(), note, remote.store());
         if (!hasNote) {
-            shared.metadata().stalls().end(name);
-        } else if (shared.metadata().stalls().begin(name, advice)) {
+            context.metadata().stalls().end(name);
+        } else if (context.metadata().stalls().begin(name, advice)) {
             LOG.error("{}: {}", name, advice);
         }
     }

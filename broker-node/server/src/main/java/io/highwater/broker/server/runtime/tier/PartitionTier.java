@@ -8,25 +8,25 @@ import io.highwater.broker.settings.Settings;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/// The remote tier of one partition: its [Archiver] writes, its [ColdReader] reads.
+/// The remote tier of one partition: its [RemoteLogTask] writes, its [RemoteLogReader] reads.
 final class PartitionTier implements RemoteTier {
     private final Partition partition;
-    private final Shared shared;
-    private final ColdReader reader;
-    private final Archiver archiver;
+    private final TieringContext context;
+    private final RemoteLogReader reader;
+    private final RemoteLogTask remoteTask;
 
-    PartitionTier(Partition partition, Shared shared) {
+    PartitionTier(Partition partition, TieringContext context) {
         var log = new LogView(partition);
-        RemoteLog remote = shared.archive().open(partition);
+        RemoteLog remote = context.archive().open(partition);
         this.partition = partition;
-        this.shared = shared;
-        this.reader = new ColdReader(log, remote, shared);
-        this.archiver = new Archiver(log, remote, shared, reader::learn);
+        this.context = context;
+        this.reader = new RemoteLogReader(log, remote, context);
+        this.remoteTask = new RemoteLogTask(log, remote, context, reader::learn);
     }
 
     @Override
     public void changed() {
-        archiver.changed();
+        remoteTask.changed();
     }
 
     @Override
@@ -51,26 +51,26 @@ final class PartitionTier implements RemoteTier {
 
     @Override
     public OptionalLong endOffset() {
-        return archiver.manifest().stream()
+        return remoteTask.manifest().stream()
                 .mapToLong(manifest -> Math.max(manifest.endOffset(), partition.logStartOffset()))
                 .findFirst();
     }
 
     @Override
     public long sizeInBytes() {
-        return archiver.manifest().map(Manifest::sizeInBytes).orElse(0L);
+        return remoteTask.manifest().map(Manifest::sizeInBytes).orElse(0L);
     }
 
     /// While the store has trouble, a replica is better off with what the leader's disk has.
     @Override
     public boolean spares(long offset) {
         return offset < endOffset().orElse(0)
-                && shared.troubles().count() == 0
-                && shared.live().get(Settings.FOLLOWERS_SKIP_TIERED);
+                && context.stallReporter().count() == 0
+                && context.live().get(Settings.FOLLOWERS_SKIP_TIERED);
     }
 
     @Override
     public void skip() {
-        archiver.skip();
+        remoteTask.skip();
     }
 }

@@ -20,13 +20,13 @@ final class StoreWait {
     private static final long CHECK_MS = 1_000;
 
     private final Partition partition;
-    private final Lane calls;
+    private final ThrottledExecutor calls;
     private final BooleanSupplier isFailing;
     private final Alarm alarm;
     private long beginMs;
     private boolean isBehind;
 
-    StoreWait(Partition partition, Lane calls, BooleanSupplier isFailing) {
+    StoreWait(Partition partition, ThrottledExecutor calls, BooleanSupplier isFailing) {
         this.partition = partition;
         this.calls = calls;
         this.isFailing = isFailing;

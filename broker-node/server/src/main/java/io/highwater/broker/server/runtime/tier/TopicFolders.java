@@ -23,7 +23,7 @@ final class TopicFolders {
     private static final String NAME = "tiered storage";
     private static final int NAMED = 10;
 
-    private final TieredStorage.Setup node;
+    private final RemoteLogManager.Setup node;
     private final Archive archive;
     private final DeletedTopics deleted;
 
@@ -35,14 +35,14 @@ final class TopicFolders {
     private volatile int unknownCount;
 
     /// Blocking.
-    TopicFolders(TieredStorage.Setup node, Archive archive) {
+    TopicFolders(RemoteLogManager.Setup node, Archive archive) {
         this.node = node;
         this.archive = archive;
         this.deleted = new DeletedTopics(
                 node.directories().metadataDisk(), node.directories().metadataPath());
     }
 
-    /// As [TieredStorage#follow].
+    /// As [RemoteLogManager#follow].
     CompletionStage<Void> follow(MetadataImage image) {
         if (image.deletedTieredTopics().equals(noted)) {
             return CompletableFuture.completedFuture(null);

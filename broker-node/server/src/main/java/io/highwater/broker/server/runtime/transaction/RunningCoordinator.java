@@ -11,7 +11,7 @@ import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.TransactionMetrics;
 import io.highwater.broker.server.runtime.coordinator.OwnerHeader;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
-import io.highwater.broker.server.runtime.partition.Leading;
+import io.highwater.broker.server.runtime.partition.LeaderRole;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.buffer.ByteBuf;
@@ -40,10 +40,10 @@ final class RunningCoordinator {
     private final Partition partition;
     private final Shard shard;
     private final TransactionCoordinator coordinator;
-    private final World world;
+    private final Environment environment;
     private final Runnable onFailure;
 
-    private final Markers.Sender sender;
+    private final TransactionMarkerChannel.Sender sender;
 
     /// Requests that wait for the end of a transaction, by its transactional id.
     private final Map<String, List<Runnable>> waiting = new HashMap<>();
@@ -59,9 +59,9 @@ final class RunningCoordinator {
     ///
     /// @param producerIds gives an id that was never used
     /// @param version     the protocol that the cluster has agreed on
-    record World(
+    record Environment(
             TransactionSetup setup,
-            Markers markers,
+            TransactionMarkerChannel markers,
             Supplier<CompletionStage<Long>> producerIds,
             Supplier<TransactionVersion> version,
             TransactionMetrics metrics,
@@ -73,14 +73,15 @@ final class RunningCoordinator {
     }
 
     /// @param onFailure hears that an append has failed; this coordinator has stopped then
-    RunningCoordinator(Partition partition, TransactionCoordinator coordinator, World world, Runnable onFailure) {
+    RunningCoordinator(
+            Partition partition, TransactionCoordinator coordinator, Environment environment, Runnable onFailure) {
         this.partition = partition;
         this.shard = partition.shard();
         this.coordinator = coordinator;
-        this.world = world;
+        this.environment = environment;
         this.onFailure = onFailure;
 
-        this.sender = new Markers.Sender(
+        this.sender = new TransactionMarkerChannel.Sender(
                 partition.id(), partition.leaderEpoch(), shard, () -> !stopped && partition.isInUse());
     }
 
@@ -112,9 +113,9 @@ final class RunningCoordinator {
         T answer = decision.make(
                 coordinator,
                 new TransactionCoordinator.Context(
-                        shard.monotonicMs(), world.version().get(), freshProducerId));
+                        shard.monotonicMs(), environment.version().get(), freshProducerId));
         carryOut();
-        partition.leading().ifPresent(Leading::expedite);
+        partition.leading().ifPresent(LeaderRole::expedite);
         return written.thenApply(isCommitted -> isCommitted ? answer : refusal.apply(ErrorCode.NOT_COORDINATOR));
     }
 
@@ -123,7 +124,8 @@ final class RunningCoordinator {
         if (!coordinator.needsProducerId(id)) {
             return decide(decision, refusal);
         }
-        return world.producerIds()
+        return environment
+                .producerIds()
                 .get()
                 .exceptionally(_ -> NO_PRODUCER_ID)
                 .thenComposeAsync(
@@ -144,11 +146,11 @@ final class RunningCoordinator {
         Runnable wake = () -> turn.complete(null);
         List<Runnable> line = waiting.computeIfAbsent(id, _ -> new ArrayList<>());
         line.add(wake);
-        Shard.Timer patience = shard.schedule(world.setup().endWaitMs(), () -> {
+        Shard.Timer timeout = shard.schedule(environment.setup().endWaitMs(), () -> {
             line.remove(wake);
             wake.run();
         });
-        return turn.thenRun(patience::cancel).thenCompose(_ -> next.get());
+        return turn.thenRun(timeout::cancel).thenCompose(_ -> next.get());
     }
 
     // --- effects
@@ -192,11 +194,11 @@ final class RunningCoordinator {
     }
 
     private void sendMarkers(TransactionEffects.Ending ending) {
-        world.markers().send(sender, ending.marker(), ending.partitions(), () -> completed(ending));
+        environment.markers().send(sender, ending.marker(), ending.partitions(), () -> completed(ending));
     }
 
     private void completed(TransactionEffects.Ending ending) {
-        world.metrics().ended(ending.marker().commits());
+        environment.metrics().ended(ending.marker().commits());
         coordinator.onMarkersWritten(ending.transactionalId(), shard.monotonicMs());
         // First, so that the end of this transaction and the beginning of the next share one append.
         List<Runnable> line = waiting.remove(ending.transactionalId());
@@ -217,7 +219,7 @@ final class RunningCoordinator {
     // --- time
 
     private void watchTimeouts() {
-        timeouts = shard.schedule(world.setup().timeoutCheckMs(), () -> {
+        timeouts = shard.schedule(environment.setup().timeoutCheckMs(), () -> {
             watchTimeouts();
             coordinator.timedOut(shard.monotonicMs()).forEach(this::abort);
         });
@@ -227,7 +229,7 @@ final class RunningCoordinator {
         decideEpoch(id, (_, context) -> coordinator.abortTimedOut(id, context), _ -> false)
                 .thenAccept(aborted -> {
                     if (aborted) {
-                        world.metrics().timedOut();
+                        environment.metrics().timedOut();
                         LOG.atInfo()
                                 .addKeyValue("transactionalId", id)
                                 .log("aborted a transaction that took longer than its transaction.timeout.ms");
@@ -236,7 +238,7 @@ final class RunningCoordinator {
     }
 
     private void watchExpirations() {
-        expirations = shard.schedule(world.setup().expirationCheckMs(), () -> {
+        expirations = shard.schedule(environment.setup().expirationCheckMs(), () -> {
             watchExpirations();
             coordinator.expireIds(shard.monotonicMs());
             carryOut();

@@ -1,9 +1,9 @@
 /// Runs the transaction coordinators, and carries what they and the leaders of partitions tell each other.
 ///
 /// ```
-/// Produce ─► TransactionGate ─Enlistments─► TransactionHost ◄─ InitProducerId, EndTxn
-///                  ▲                              │
-///                  └─────────── Markers ──────────┘
+/// Produce ─► TransactionGate ─AddPartitionsToTxnManager─► TransactionCoordinatorShard ◄─ InitProducerId, EndTxn
+///                  ▲                                            │
+///                  └────────── TransactionMarkerChannel ────────┘
 /// ```
 @NullMarked
 package io.highwater.broker.server.runtime.transaction;

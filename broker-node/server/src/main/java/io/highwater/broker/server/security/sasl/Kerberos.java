@@ -2,8 +2,8 @@ package io.highwater.broker.server.security.sasl;
 
 import io.highwater.broker.log.segment.BatchScanner.Step;
 import io.highwater.broker.server.config.ListenerConfig;
-import io.highwater.broker.server.security.NameRules;
 import io.highwater.broker.server.security.Principal;
+import io.highwater.broker.server.security.PrincipalMapper;
 import io.highwater.broker.settings.Settings;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class Kerberos implements Mechanism {
     private final Jaas jaas;
     private final String service;
     private final @Nullable String host;
-    private final NameRules names;
+    private final PrincipalMapper names;
     private volatile Subject subject;
 
     Kerberos(ListenerConfig config) {
@@ -50,7 +50,7 @@ final class Kerberos implements Mechanism {
         }
         try {
             this.subject = logIn(jaas);
-            this.names = NameRules.forKerberos(
+            this.names = PrincipalMapper.forKerberos(
                     config.get(Settings.KERBEROS_NAME_RULES), new KerberosPrincipal("any").getRealm());
         } catch (LoginException | IllegalArgumentException e) {
             throw config.unusable("Kerberos cannot be set up: " + e.getMessage());

@@ -32,7 +32,7 @@ final class SigningKeys implements VerificationKeyResolver {
     private static final long MIN_PAUSE_MS = 1_000;
 
     /// A token with an unknown key waits so long for a reading, and only so many do at a time.
-    private static final long PATIENCE_MS = 2_000;
+    private static final long TIMEOUT_MS = 2_000;
 
     private static final int MAX_WAITING = 16;
 
@@ -84,7 +84,7 @@ final class SigningKeys implements VerificationKeyResolver {
             return;
         }
         try {
-            newKeys.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            newKeys.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -2,8 +2,8 @@ package io.highwater.broker.server.security.tls;
 
 import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.config.ListenerConfig;
-import io.highwater.broker.server.security.NameRules;
 import io.highwater.broker.server.security.Principal;
+import io.highwater.broker.server.security.PrincipalMapper;
 import io.highwater.broker.settings.Settings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
@@ -31,7 +31,7 @@ public final class Tls {
 
     private final ListenerConfig config;
     private final boolean isBetweenNodes;
-    private final NameRules names;
+    private final PrincipalMapper names;
     private volatile TlsContexts contexts;
     private Object version;
     private String lastProblem = "";
@@ -43,7 +43,7 @@ public final class Tls {
         this.config = config;
         this.isBetweenNodes = isBetweenNodes;
         try {
-            this.names = NameRules.forCertificates(config.get(Settings.SSL_PRINCIPAL_MAPPING_RULES));
+            this.names = PrincipalMapper.forCertificates(config.get(Settings.SSL_PRINCIPAL_MAPPING_RULES));
         } catch (IllegalArgumentException e) {
             throw config.unusable("ssl.principal.mapping.rules: " + e.getMessage());
         }

@@ -14,7 +14,7 @@ import io.highwater.broker.protocol.message.AssignReplicasToDirsRequest;
 import io.highwater.broker.protocol.message.AssignReplicasToDirsResponse;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.shard.ManualShard;
 import java.util.List;
 import java.util.Random;
@@ -29,7 +29,7 @@ class LostReplicasTest {
     private static final long SOON_MS = 1_000;
 
     private final ManualShard shard = new ManualShard();
-    private final ClusterMetadata metadata = new ClusterMetadata("PLAINTEXT");
+    private final MetadataCache metadata = new MetadataCache("PLAINTEXT");
     private final Controller controller = new Controller(ControllerSettings.DEFAULTS, new Random(7));
     private MetadataImage image = MetadataImage.EMPTY;
     private long offset;

@@ -25,17 +25,17 @@ import io.highwater.broker.protocol.metadata.TopicRecord;
 import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.wire.Message;
-import io.highwater.broker.server.runtime.cluster.ClusterMetadata;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.peer.Peer;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
 import io.highwater.broker.server.runtime.peer.Peers;
-import io.highwater.broker.server.runtime.quorum.QuorumAnswers;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
+import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import io.highwater.broker.server.runtime.quorum.Snapshots;
 import io.highwater.broker.server.runtime.shard.InlineBackground;
 import io.highwater.broker.server.runtime.shard.ManualShard;
 import io.highwater.broker.server.runtime.shard.Shard;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,7 +167,7 @@ class RestartedVoterTest {
     private final class Node implements AutoCloseable {
         private final ManualShard shard = new ManualShard();
         private final List<MetadataImage> published = new ArrayList<>();
-        private final Storage storage = Storage.open(
+        private final LogManager storage = LogManager.open(
                 new SystemDisk(),
                 JournalSettings.OFF,
                 List.of(directory),
@@ -176,21 +176,21 @@ class RestartedVoterTest {
                 "",
                 () -> "cluster",
                 new SecureRandom());
-        private final ControllerHost host;
+        private final QuorumController host;
 
         Node(long bytesPerSnapshot) {
             var self = new ReplicaKey(1, storage.directories().metadataId());
             var voters = VoterSet.of(List.of(voter(self), voter(OTHER)));
             var setup = new QuorumSetup(1, () -> voters, List.of(), RaftSettings.DEFAULT, bytesPerSnapshot);
-            host = ControllerHost.open(
+            host = QuorumController.open(
                     shard,
                     new InlineBackground(),
                     storage,
-                    new ClusterMetadata("PLAINTEXT"),
+                    new MetadataCache("PLAINTEXT"),
                     new OnlyVotes(),
                     setup,
                     new Random(7));
-            new ControllerDuties(1, shard, host, new Controller(ControllerSettings.DEFAULTS, new Random(7)));
+            new ActiveControllerTasks(1, shard, host, new Controller(ControllerSettings.DEFAULTS, new Random(7)));
             host.start(image -> {
                 published.add(image);
                 return CompletableFuture.completedFuture(null);
@@ -222,8 +222,8 @@ class RestartedVoterTest {
             resultOf(answers().begin(new BeginQuorumEpochRequest().voterId(1).topics(List.of(topic))));
         }
 
-        private QuorumAnswers answers() {
-            return new QuorumAnswers(host.quorum(), "cluster", 1);
+        private RaftRequestHandler answers() {
+            return new RaftRequestHandler(host.quorum(), "cluster", 1);
         }
 
         QuorumStatus status() {

@@ -99,7 +99,8 @@ class LogReplayTest {
     }
 
     private CompletableFuture<Void> load() {
-        var loaded = new LogReplay<>(partition, new InlineBackground(), RecordBatch::baseOffset, replayed::add).run();
+        var loaded = new CoordinatorLoader<>(partition, new InlineBackground(), RecordBatch::baseOffset, replayed::add)
+                .run();
         shard.runAll();
         return loaded.toCompletableFuture();
     }

@@ -15,7 +15,7 @@ import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.InlineBackground;
 import io.highwater.broker.server.runtime.shard.ManualShard;
 import io.highwater.broker.server.runtime.shard.Shards;
-import io.highwater.broker.server.runtime.storage.Storage;
+import io.highwater.broker.server.runtime.storage.LogManager;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -49,7 +49,7 @@ class PartitionOpenerTest {
     private void open(Map<String, String> settings) {
         var shard = new ManualShard();
         var shards = new Shards(List.of(shard));
-        try (Storage storage = Storage.open(
+        try (LogManager storage = LogManager.open(
                 new SystemDisk(),
                 JournalSettings.OFF,
                 List.of(directory),

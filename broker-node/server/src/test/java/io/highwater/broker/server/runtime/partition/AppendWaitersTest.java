@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class AppendWaitersTest {
     private final ManualShard shard = new ManualShard();
-    private final AppendWaiters waiters = new AppendWaiters(shard);
+    private final DelayedProduces waiters = new DelayedProduces(shard);
 
     @Test
     void everybodyBelowTheHighWatermarkIsAnsweredAndNobodyElse() {

@@ -119,7 +119,7 @@ class PartitionRolesTest {
     @Test
     void aFollowerKeepsTheLeadersOffsetsAndEpochs() {
         partition.follow(2, 5);
-        Following following = partition.following().orElseThrow();
+        FollowerRole following = partition.following().orElseThrow();
 
         following.take(following.next(), new LeaderAnswer.Records(1, 0), batch(0, 3));
 
@@ -131,7 +131,7 @@ class PartitionRolesTest {
     @Test
     void anAnswerForAFormerEpochTruncatesNothing() {
         partition.follow(2, 5);
-        Following former = partition.following().orElseThrow();
+        FollowerRole former = partition.following().orElseThrow();
         former.take(former.next(), new LeaderAnswer.Records(0, 0), batch(0, 5));
         FollowerFetch asked = former.next();
 
@@ -146,7 +146,7 @@ class PartitionRolesTest {
         var checkpoints = new AtomicInteger();
         partition.listeners().onCheckpointDue(checkpoints::incrementAndGet);
         partition.follow(2, 5);
-        Following following = partition.following().orElseThrow();
+        FollowerRole following = partition.following().orElseThrow();
         following.take(following.next(), new LeaderAnswer.Records(0, 0), batch(0, 5));
         var alone = new PartitionState(7, 7, REPLICAS, Set.of(SELF));
         partition.lead(new LeaderStart(SELF, alone, Map.of(), 2, 1_000), (_, _) -> new CompletableFuture<>());
@@ -163,7 +163,7 @@ class PartitionRolesTest {
         var cuts = new AtomicInteger();
         partition.listeners().onCheckpointDue(cuts::incrementAndGet);
         partition.follow(2, 5);
-        Following following = partition.following().orElseThrow();
+        FollowerRole following = partition.following().orElseThrow();
         following.take(following.next(), new LeaderAnswer.Records(0, 0), batch(0, 5));
         assertThat(cuts).hasValue(0);
 

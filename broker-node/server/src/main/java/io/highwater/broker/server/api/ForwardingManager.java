@@ -1,0 +1,61 @@
+package io.highwater.broker.server.api;
+
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.message.EnvelopeRequest;
+import io.highwater.broker.protocol.message.EnvelopeResponse;
+import io.highwater.broker.server.runtime.controller.NotControllerException;
+import io.highwater.broker.server.runtime.controller.QuorumController;
+import io.highwater.broker.server.runtime.peer.PeerRequest;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/// Passes requests that only the active controller can answer on to it, as they are, and hands back its answer. So
+/// clients may ask any node for anything. Source: KIP-590.
+public final class ForwardingManager {
+    private static final short VERSION = 0;
+    /// As long as clients usually wait themselves, less the time for a word of explanation.
+    private static final int TIMEOUT_MS = 25_000;
+
+    private final QuorumController host;
+
+    public ForwardingManager(QuorumController host) {
+        this.host = host;
+    }
+
+    /// Whether the active controller is elsewhere.
+    boolean isNeeded() {
+        return !host.isActive();
+    }
+
+    /// Passes a request on; the connection is closed when no controller answers in time. Empty when this node has
+    /// become the active controller meanwhile.
+    CompletionStage<Optional<Reply>> forward(ClientConnection connection, byte[] frame) {
+        var envelope = new EnvelopeRequest()
+                .requestData(frame)
+                .requestPrincipal(connection.user().bytes())
+                .clientHostAddress(connection.address().getAddress());
+        var request = new PeerRequest<>(ApiKey.ENVELOPE, VERSION, envelope, EnvelopeResponse::read, TIMEOUT_MS);
+        return host.elsewhere()
+                .ask(request, answer -> answer.errorCode() != ErrorCode.NOT_CONTROLLER.code())
+                // A client that has created a topic will ask this node for it next.
+                .thenCompose(answer -> host.caughtUp().handle((_, _) -> answer.map(ForwardingManager::reply)))
+                .exceptionally(error -> {
+                    Throwable cause =
+                            error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+                    throw cause instanceof NotControllerException reason
+                            ? new RefusedRequestException(String.valueOf(reason.getMessage()))
+                            : new CompletionException(cause);
+                });
+    }
+
+    private static Reply reply(EnvelopeResponse answer) {
+        if (answer.errorCode() != ErrorCode.NONE.code()) {
+            throw new RefusedRequestException(
+                    "the controller refuses what this node passes on: " + ErrorCode.of(answer.errorCode()));
+        }
+        return Reply.of(Objects.requireNonNull(answer.responseData()));
+    }
+}

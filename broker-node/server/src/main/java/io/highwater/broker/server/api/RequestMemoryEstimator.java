@@ -1,0 +1,56 @@
+package io.highwater.broker.server.api;
+
+import io.highwater.broker.protocol.ApiKey;
+import io.highwater.broker.server.limit.Limit;
+import io.highwater.broker.server.limit.Limits;
+import java.util.function.LongConsumer;
+
+/// Weighs one request: what it takes when it is read, and what its answer takes where that does not follow from the
+/// request. The weight counts for the connection until the answer is written.
+///
+/// Thread-safety: any thread.
+public final class RequestMemoryEstimator implements LongConsumer {
+    private final ClientConnection connection;
+    private final ApiKey api;
+    private final Limits limits;
+    private long weight;
+
+    RequestMemoryEstimator(ClientConnection connection, ApiKey api, Limits limits) {
+        this.connection = connection;
+        this.api = api;
+        this.limits = limits;
+    }
+
+    /// To be called before the memory is taken.
+    ///
+    /// @throws RefusedRequestException when it is too much for one request, or for the connection
+    @Override
+    public synchronized void accept(long bytes) {
+        if (weight + bytes > maxBytes()) {
+            throw tooLarge();
+        }
+        weight += bytes;
+        if (!connection.memory().add(bytes)) {
+            throw new RefusedRequestException("its %s request needs more memory than is left".formatted(api.apiName()));
+        }
+    }
+
+    /// The most that one request may weigh, and the largest answer without its records.
+    int maxBytes() {
+        return (int) Math.min(limits.capacity(Limit.MESSAGE_SIZE), Integer.MAX_VALUE);
+    }
+
+    RefusedRequestException tooLarge() {
+        limits.usage(Limit.MESSAGE_SIZE).refused(connection.user().name());
+        return new RefusedRequestException("a %s request or its answer would take more than %s bytes of memory"
+                .formatted(api.apiName(), maxBytes()));
+    }
+
+    /// The request holds nothing any more, or what it holds is counted elsewhere.
+    public synchronized void release() {
+        if (weight > 0) {
+            connection.memory().add(-weight);
+            weight = 0;
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.highwater.broker.server.api.fetch;
+
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.partition.PartitionReader;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Sends consumers that name their rack to a replica there, so that records cross the border between racks once only.
+///
+/// Source: KIP-392, `RackAwareReplicaSelector`.
+record RackAwareReplicaSelector(MetadataCache metadata, int self) {
+
+    /// The replica that a consumer in `rack` should read from instead of this leader; empty when it should stay.
+    OptionalInt nearest(String rack, PartitionReader reader, long offset) {
+        if (isIn(rack, self)) {
+            return OptionalInt.empty();
+        }
+        return reader.followersWith(offset).stream()
+                .filter(replica -> isIn(rack, replica))
+                .mapToInt(replica -> replica)
+                .findFirst();
+    }
+
+    private boolean isIn(String rack, int node) {
+        return Optional.ofNullable(metadata.image().brokers().get(node))
+                .flatMap(BrokerImage::rack)
+                .filter(rack::equals)
+                .isPresent();
+    }
+}

@@ -1,0 +1,50 @@
+package io.highwater.broker.server.api.topic;
+
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.security.AclOperation;
+import io.highwater.broker.core.controller.security.ResourceType;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.server.api.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the entries that a client has no right to out of a request, so that the controller never sees them.
+final class UnauthorizedEntries {
+    private UnauthorizedEntries() {}
+
+    /// Removes the entries that are not allowed, and returns their answers.
+    static <T, A> List<A> takeOut(List<T> entries, Predicate<T> isAllowed, Function<T, A> answer) {
+        var answers = new ArrayList<A>();
+        entries.removeIf(entry -> !isAllowed.test(entry) && answers.add(answer.apply(entry)));
+        return answers;
+    }
+
+    /// Topics and groups have their own rights. All other configuration belongs to the cluster.
+    static boolean mayConfigure(Call call, AclOperation operation, byte type, String name) {
+        return switch (ConfigResource.Type.of(type)) {
+            case TOPIC -> call.may(operation, ResourceType.TOPIC, name);
+            case GROUP -> call.may(operation, ResourceType.GROUP, name);
+            default -> call.rights().allow(operation);
+        };
+    }
+
+    /// Apache Kafka refuses a change of a broker without a text.
+    static @Nullable String messageOfChange(byte type) {
+        return switch (ConfigResource.Type.of(type)) {
+            case BROKER, BROKER_LOGGER -> null;
+            default -> error(type).message();
+        };
+    }
+
+    /// The error when [#mayConfigure] says no.
+    static ErrorCode error(byte type) {
+        return switch (ConfigResource.Type.of(type)) {
+            case TOPIC -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+            case GROUP -> ErrorCode.GROUP_AUTHORIZATION_FAILED;
+            default -> ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+        };
+    }
+}

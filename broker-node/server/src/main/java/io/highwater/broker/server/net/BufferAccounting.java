@@ -1,0 +1,70 @@
+package io.highwater.broker.server.net;
+
+import io.highwater.broker.server.api.ClientConnection;
+import io.highwater.broker.server.limit.ConnectionMemory;
+import io.highwater.broker.server.security.Principal;
+
+/// Tells the [ConnectionMemory] what one connection holds in buffers, and has it closed when that must end.
+///
+/// Thread-safety: owned by the shard of the connection, except where a method says otherwise.
+final class BufferAccounting {
+    /// What a request takes while it is worked on, beside what it weighs when it is read.
+    private static final int REQUEST_BYTES = 1024;
+
+    private final ClientConnection client;
+    private Memory memory;
+    private Runnable cutOff = () -> {};
+    private long counted;
+
+    BufferAccounting(ClientConnection client, Memory memory) {
+        this.client = client;
+        this.memory = memory;
+    }
+
+    /// @param onCutOff closes the connection; runs on its shard
+    void begin(Runnable onCutOff) {
+        cutOff = () -> client.shard().execute(onCutOff);
+        moveTo(memory, client.user());
+    }
+
+    /// The client has logged in.
+    void moveTo(Memory other, Principal user) {
+        memory = other;
+        client.memory().join(other.held(), owner(client.listener(), user), cutOff);
+    }
+
+    /// Nodes and clients may be the same user, but not on the same listener.
+    static String owner(String listener, Principal user) {
+        return user.name() + " on " + listener;
+    }
+
+    RequestMemoryPool largeRequests() {
+        return memory.largeRequests();
+    }
+
+    /// Replaces the last count.
+    ///
+    /// @return whether it is enough to be counted again soon
+    boolean count(int requests, long bufferBytes) {
+        long now = (long) REQUEST_BYTES * requests + ConnectionMemory.weightOfBuffers(bufferBytes);
+        if (now != counted) {
+            client.memory().add(now - counted);
+            counted = now;
+        }
+        return now > ConnectionMemory.FREE_BYTES;
+    }
+
+    /// Counts a buffer that any thread may give back, by the negative of its size.
+    void add(int bufferBytes) {
+        client.memory().add(Integer.signum(bufferBytes) * ConnectionMemory.weightOfBuffers(Math.abs(bufferBytes)));
+    }
+
+    boolean shouldWait() {
+        return client.memory().shouldWait();
+    }
+
+    void close() {
+        count(0, 0);
+        client.memory().close();
+    }
+}

@@ -1,8 +1,0 @@
-package io.highwater.broker.server.net;
-
-import io.highwater.broker.server.security.sasl.Mechanisms;
-import io.highwater.broker.server.security.tls.Tls;
-import java.util.Optional;
-
-/// What a listener asks of the connections that it accepts.
-public record Entrance(Optional<Tls> tls, Optional<Mechanisms> sasl) {}

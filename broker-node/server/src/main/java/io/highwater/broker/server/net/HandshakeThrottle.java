@@ -1,0 +1,62 @@
+package io.highwater.broker.server.net;
+
+import io.highwater.broker.server.runtime.shard.Shard;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+
+/// Lets the TLS handshakes of one listener take a third of a shard's time at most. Each costs a signature, and any
+/// stranger can ask for it. The others wait for their turn.
+///
+/// Thread-safety: none; owned by its shard.
+final class HandshakeThrottle {
+    private static final int TIME_PER_WORK = 3;
+
+    /// After a quiet time, handshakes may use up so much at once.
+    private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    /// A step that took longer has loaded classes or was interrupted.
+    private static final long LONGEST_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final Shard shard;
+    private final Runnable onDelay;
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final Pause pause;
+    private long freeAtNs;
+
+    /// @param onDelay hears of each step that has to wait
+    HandshakeThrottle(Shard shard, Runnable onDelay) {
+        this.shard = shard;
+        this.onDelay = onDelay;
+        this.pause = new Pause(shard);
+        this.freeAtNs = shard.nanoTime() - BURST_NS;
+    }
+
+    /// Runs one step of a handshake, now or later.
+    ///
+    /// @param isUnderWay whether the handshake has cost something already; then it goes first
+    void run(Runnable step, boolean isUnderWay) {
+        if (isUnderWay) {
+            waiting.addFirst(step);
+        } else {
+            waiting.addLast(step);
+        }
+        if (pause.isOn()) {
+            onDelay.run();
+        } else {
+            proceed();
+        }
+    }
+
+    private void proceed() {
+        while (!waiting.isEmpty()) {
+            long beginNs = shard.nanoTime();
+            if (freeAtNs - beginNs > 0) {
+                pause.take(TimeUnit.NANOSECONDS.toMillis(freeAtNs - beginNs) + 1, this::proceed);
+                return;
+            }
+            waiting.removeFirst().run();
+            long tookNs = Math.min(shard.nanoTime() - beginNs, LONGEST_STEP_NS);
+            freeAtNs = beginNs + Math.max(freeAtNs - beginNs, -BURST_NS) + TIME_PER_WORK * tookNs;
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.highwater.broker.server.net;
+
+import io.highwater.broker.core.limit.Usage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The memory that the large requests of all connections take together. A connection claims the whole size when a
+/// request announces it, and reads on only with a claim. So requests that have begun can be read to their end, and
+/// what does not fit waits in the client's socket.
+///
+/// A client that announces much and sends little would hold up the others. So an unfinished request gives way to a
+/// smaller one, or to any when it is slow: it loses its claim, and its connection is closed.
+///
+/// Small requests need no claim: they are always served, and their number is limited for each connection.
+///
+/// Thread-safety: safe. One lock for all connections; only requests above [#SMALL_BYTES] take it.
+final class RequestMemoryPool {
+    static final int SMALL_BYTES = 64 * 1024;
+
+    /// Time that a request has in any case.
+    static final long GRACE_MS = 250;
+
+    private static final long SLOW_BYTES_PER_MS = 1_000;
+
+    private final long limit;
+    private final Set<Claim> unfinished = new LinkedHashSet<>();
+    private final Usage usage;
+    private long used;
+
+    /// @param limit in bytes
+    RequestMemoryPool(long limit, Usage usage) {
+        this.usage = usage;
+        this.limit = limit;
+    }
+
+    /// Makes room for a request; empty while there is none, then the caller asks again a little later.
+    ///
+    /// @param bytes  size that the request announces
+    /// @param cutOff closes the connection; called by any thread, at most once, when the claim is lost
+    /// @throws FrameViolationException when the request is larger than the whole memory
+    synchronized Optional<Claim> claim(int bytes, long nowMs, Runnable cutOff) throws FrameViolationException {
+        if (bytes > limit) {
+            throw new FrameViolationException(
+                    "a request of %s bytes exceeds the memory for requests, queued.max.request.bytes = %s"
+                            .formatted(bytes, limit));
+        }
+        if (used + bytes > limit) {
+            makeRoom(bytes, nowMs);
+        }
+        if (used + bytes > limit) {
+            return Optional.empty();
+        }
+        used += bytes;
+        usage.changed(bytes);
+        var claim = new Claim(bytes, nowMs, cutOff);
+        unfinished.add(claim);
+        return Optional.of(claim);
+    }
+
+    /// Takes claims back, those with the most missing bytes first, unless that would not be enough.
+    private void makeRoom(int bytes, long nowMs) {
+        long missing = used + bytes - limit;
+        var leaving = new ArrayList<Claim>();
+        for (Claim claim : bySlowness()) {
+            if (missing > 0 && claim.givesWayTo(bytes, nowMs)) {
+                leaving.add(claim);
+                missing -= claim.bytes;
+            }
+        }
+        if (missing <= 0) {
+            leaving.forEach(Claim::takeBack);
+        }
+    }
+
+    private List<Claim> bySlowness() {
+        return unfinished.stream()
+                .sorted(Comparator.comparingInt(Claim::missing).reversed())
+                .toList();
+    }
+
+    /// Bytes that are claimed now.
+    synchronized long used() {
+        return used;
+    }
+
+    /// Room for one request.
+    final class Claim {
+        private final int bytes;
+        private final long sinceMs;
+        private final Runnable cutOff;
+        private volatile int received;
+        private boolean released;
+
+        private Claim(int bytes, long sinceMs, Runnable cutOff) {
+            this.bytes = bytes;
+            this.sinceMs = sinceMs;
+            this.cutOff = cutOff;
+        }
+
+        /// Notes how much of the request is here.
+        void received(int bytes) {
+            received = bytes;
+        }
+
+        /// The request is whole. From now on it is the node that takes its time.
+        void finish() {
+            synchronized (RequestMemoryPool.this) {
+                unfinished.remove(this);
+            }
+        }
+
+        /// Gives the room back; again is allowed and changes nothing.
+        void release() {
+            synchronized (RequestMemoryPool.this) {
+                if (!released) {
+                    released = true;
+                    used -= bytes;
+                    usage.changed(-bytes);
+                    unfinished.remove(this);
+                }
+            }
+        }
+
+        private int missing() {
+            return bytes - received;
+        }
+
+        private boolean givesWayTo(int other, long nowMs) {
+            long elapsedMs = nowMs - sinceMs;
+            return elapsedMs >= GRACE_MS && (bytes > other || received < elapsedMs * SLOW_BYTES_PER_MS);
+        }
+
+        private void takeBack() {
+            usage.refused("any");
+            release();
+            cutOff.run();
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.highwater.broker.server.runtime.cluster;
+
+import io.highwater.broker.core.controller.image.BrokerImage;
+import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.server.runtime.peer.Peer;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// The newest committed image of the cluster, for every shard to read. One reference is replaced; the image behind it
+/// never changes.
+public final class MetadataCache {
+    private final OfflinePartitions offline = new OfflinePartitions();
+    private final Stalls stalls = new Stalls();
+    private final Stalls warnings = new Stalls();
+    private final ReplicaReports reports = new ReplicaReports();
+    private final String interBrokerListener;
+    private volatile MetadataImage image = MetadataImage.EMPTY;
+    private volatile MetadataImage lastKnown = MetadataImage.EMPTY;
+    private volatile long committedOffset;
+    private volatile OptionalInt controllerId = OptionalInt.empty();
+
+    /// @param interBrokerListener the listener that brokers use among themselves
+    public MetadataCache(String interBrokerListener) {
+        this.interBrokerListener = interBrokerListener;
+    }
+
+    /// Where another broker can be reached; empty when it is not registered.
+    public Optional<Peer> peer(int brokerId) {
+        return Optional.ofNullable(image.brokers().get(brokerId))
+                .flatMap(broker -> broker.endpoint(interBrokerListener))
+                .map(endpoint -> new Peer(brokerId, endpoint.host(), endpoint.port(), Peer.Role.BROKER));
+    }
+
+    /// What the cluster agrees on now.
+    public MetadataImage image() {
+        return image;
+    }
+
+    /// As [#image]; before anything is in force, what this node found on its disk. Nodes need credentials and
+    /// certificates to elect the leader that commits them.
+    public MetadataImage lastKnown() {
+        return lastKnown;
+    }
+
+    public void loaded(MetadataImage onDisk) {
+        lastKnown = onDisk;
+    }
+
+    /// One past the last record of the metadata log that the image holds.
+    public long committedOffset() {
+        return committedOffset;
+    }
+
+    /// The node to send decisions to: the active controller where clients can reach it, else any that passes them on.
+    ///
+    /// @param self this node, which does
+    public int controllerId(int self) {
+        OptionalInt active = controllerId;
+        return active.isPresent() && isActive(active.getAsInt()) ? active.getAsInt() : self;
+    }
+
+    private boolean isActive(int brokerId) {
+        BrokerImage broker = image.brokers().get(brokerId);
+        return broker != null && broker.isActive();
+    }
+
+    public void setController(OptionalInt leaderId) {
+        controllerId = leaderId;
+    }
+
+    public void publish(MetadataImage committed, long nextOffset) {
+        image = committed;
+        lastKnown = committed;
+        committedOffset = nextOffset;
+    }
+
+    /// The name of a topic by its id.
+    public Optional<String> topicName(Uuid id) {
+        return image.topic(id).map(TopicImage::name);
+    }
+
+    /// How many partitions a topic has, 0 when there is no such topic.
+    public int partitionCount(String topic) {
+        return image.topic(topic).map(found -> found.partitions().size()).orElse(0);
+    }
+
+    /// What the cluster has decided about a partition; empty when there is no such partition.
+    public Optional<PartitionImage> partition(TopicPartition id) {
+        return image.topic(id.topic()).flatMap(topic -> topic.partition(id.partition()));
+    }
+
+    /// The node that leads a partition; [PartitionImage#NO_LEADER] also when there is no such partition.
+    public int leaderOf(TopicPartition id) {
+        return partition(id).map(PartitionImage::leader).orElse(PartitionImage.NO_LEADER);
+    }
+
+    /// Whether a node is to hold a partition.
+    public boolean isReplica(int nodeId, TopicPartition partition) {
+        return partition(partition)
+                .filter(decided -> decided.replicas().contains(nodeId))
+                .isPresent();
+    }
+
+    /// The partitions of this node whose disk failed.
+    public OfflinePartitions offline() {
+        return offline;
+    }
+
+    /// What else does not work on this node.
+    public Stalls stalls() {
+        return stalls;
+    }
+
+    /// What waits for an operator, although this node is healthy.
+    public Stalls warnings() {
+        return warnings;
+    }
+
+    /// What the controller is to hear about the replicas of this node.
+    public ReplicaReports reports() {
+        return reports;
+    }
+
+    /// Why a partition is not served here.
+    public ErrorCode missing(TopicPartition partition) {
+        if (offline.contains(partition)) {
+            return ErrorCode.KAFKA_STORAGE_ERROR;
+        }
+        return partition.partition() >= 0 && partition.partition() < partitionCount(partition.topic())
+                ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /// Whether a topic belongs to the broker itself.
+    public boolean isInternal(String topic) {
+        return InternalTopics.isInternal(topic);
+    }
+}

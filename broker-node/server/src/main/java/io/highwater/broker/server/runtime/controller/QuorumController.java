@@ -1,0 +1,496 @@
+package io.highwater.broker.server.runtime.controller;
+
+import io.highwater.broker.core.controller.image.Features;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.result.ControllerResult;
+import io.highwater.broker.core.raft.ReplicaKey;
+import io.highwater.broker.core.raft.VoterSet;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.protocol.record.Compression;
+import io.highwater.broker.protocol.record.RecordBatchBuilder;
+import io.highwater.broker.protocol.wire.Message;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.peer.Peer;
+import io.highwater.broker.server.runtime.peer.PeerRequest;
+import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.quorum.MetadataLoader;
+import io.highwater.broker.server.runtime.quorum.MetadataLoader.Folded;
+import io.highwater.broker.server.runtime.quorum.MetadataLog;
+import io.highwater.broker.server.runtime.quorum.OpenedMetadata;
+import io.highwater.broker.server.runtime.quorum.Quorum;
+import io.highwater.broker.server.runtime.quorum.QuorumListener;
+import io.highwater.broker.server.runtime.quorum.SnapshotGenerator;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.storage.LogManager;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// This node's share in the controller. Where the node leads the quorum it carries out what the controller
+/// decides: append the records to the metadata log and, once they are committed, fold them into the image that
+/// all handlers read, open or close partitions accordingly, and only then answer. Everywhere else committed records
+/// are folded as they come.
+///
+/// Decisions do not wait for one another: each is made on the image that includes those still on their way, and
+/// all that wait share a flush.
+///
+/// Thread-safety: [#decide] from anywhere; the rest is owned by the controller's shard.
+public final class QuorumController implements QuorumListener {
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumController.class);
+    private static final int NOT_LEADING = -1;
+    /// How often a missing leader is logged while the node starts.
+    private static final int COMPLAINT_MS = 5_000;
+
+    private final Shard shard;
+    private final MetadataLog log;
+    private final Quorum quorum;
+    private final LogManager storage;
+    private final MetadataCache metadata;
+    private final MetadataPublisher publisher;
+    private final PendingCommits commits = new PendingCommits();
+    private final CompletableFuture<Void> firstLeader = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> ended = new CompletableFuture<>();
+    private final ControllerChannel elsewhere;
+    private final SnapshotGenerator snapshots;
+    private final boolean isAlone;
+    private Activation onActivated = (_, _) -> {};
+    private Runnable onLeaderChanged = () -> {};
+    private Optional<MetadataLimits> room = Optional.empty();
+    /// The epoch in which this node decides.
+    private volatile int epoch = NOT_LEADING;
+
+    private volatile OptionalInt leaderId = OptionalInt.empty();
+    private OptionalInt lastLeader = OptionalInt.empty();
+    private int lastEpoch;
+    /// Up to where the log is committed.
+    private long committedOffset;
+
+    private boolean isStopping;
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
+    private QuorumController(
+            Shard shard,
+            MetadataLog log,
+            Folded loaded,
+            Quorum quorum,
+            boolean isAlone,
+            SnapshotGenerator snapshots,
+            LogManager storage,
+            MetadataCache metadata,
+            Peers peers) {
+        this.isAlone = isAlone;
+        this.snapshots = snapshots;
+        this.shard = shard;
+        this.log = log;
+        this.quorum = quorum;
+        this.storage = storage;
+        this.metadata = metadata;
+        this.publisher = new MetadataPublisher(metadata);
+        this.elsewhere = new ControllerChannel(shard, peers, this::isActive, this::leader);
+        // Whether the end of the log is committed is for the quorum to say.
+        commits.add(loaded);
+        metadata.loaded(loaded.image());
+        log.onTruncated(commits::cutAt);
+    }
+
+    /// Opens the metadata log and folds it. Blocking; before the shards do anything.
+    public static QuorumController open(
+            Shard shard,
+            Background background,
+            LogManager storage,
+            MetadataCache metadata,
+            Peers peers,
+            QuorumSetup setup,
+            RandomGenerator random) {
+        OpenedMetadata opened = OpenedMetadata.open(storage, shard.nowMs());
+        try {
+            Folded loaded = opened.folded();
+            var log = new MetadataLog(opened, shard, background);
+            var self = new ReplicaKey(setup.nodeId(), storage.directories().metadataId());
+            VoterSet configured = loaded.voters().isEmpty() ? setup.configured().get() : VoterSet.EMPTY;
+            VoterSet voters = loaded.voters().isEmpty()
+                    ? configured
+                    : loaded.voters().getLast().voters();
+            // Once the log is here, the quorum says what it means that this node voted with another directory.
+            configured
+                    .voter(self.id())
+                    .filter(voter -> !voter.key().matches(self))
+                    .ifPresent(voter -> {
+                        throw new DuplicateNodeException(voter.key());
+                    });
+            var quorum = new Quorum(
+                    self,
+                    configured,
+                    setup.addresses(),
+                    log,
+                    storage.directories().metadataDisk(),
+                    setup.settings(),
+                    storage.directories().clusterId(),
+                    peers,
+                    shard,
+                    background,
+                    random);
+            return new QuorumController(
+                    shard,
+                    log,
+                    loaded,
+                    quorum,
+                    voters.size() == 1 && voters.contains(self),
+                    new SnapshotGenerator(log, quorum, shard, background, setup.bytesPerSnapshot()),
+                    storage,
+                    metadata,
+                    peers);
+        } catch (RuntimeException e) {
+            opened.log().abandon();
+            throw e;
+        }
+    }
+
+    /// Begins to take part in the quorum.
+    ///
+    /// @param partitions makes the partitions of this node follow the image of the cluster; completes on the
+    /// controller's shard
+    public void start(Function<MetadataImage, CompletionStage<Void>> partitions) {
+        publisher.start(partitions);
+        quorum.start(this);
+        shard.schedule(COMPLAINT_MS, this::complain);
+    }
+
+    private void complain() {
+        if (!firstLeader.isDone()) {
+            LOG.atWarn()
+                    .log(
+                            "the quorum has no leader yet: a majority of its voters must run and reach each other: {}",
+                            quorum.voters());
+            shard.schedule(COMPLAINT_MS, this::complain);
+        }
+    }
+
+    /// Completes when the quorum has its first leader since the start, on the controller's shard. What this node
+    /// decides right there takes effect together with what it has loaded.
+    public CompletionStage<Void> firstLeader() {
+        return firstLeader;
+    }
+
+    MetadataCache metadata() {
+        return metadata;
+    }
+
+    /// The quorum behind it.
+    public Quorum quorum() {
+        return quorum;
+    }
+
+    /// Hears that this node has become the active controller.
+    interface Activation {
+        /// @param image  what the cluster looks like, with what is not committed yet
+        /// @param former the previous leader of the quorum, as far as this node knows
+        void activated(MetadataImage image, OptionalInt former);
+    }
+
+    /// Is told whenever the leader of the quorum changes; on the controller's shard. To be called before [#start].
+    void onLeaderChanged(Runnable listener) {
+        onLeaderChanged = listener;
+    }
+
+    /// Hears on the controller's shard. To be called before [#start].
+    void onActivated(Activation listener) {
+        onActivated = listener;
+    }
+
+    /// Whether this node was the only voter when it started: then it needs no other node.
+    public boolean isAlone() {
+        return isAlone;
+    }
+
+    /// Whether this node is the active controller.
+    public boolean isActive() {
+        return epoch != NOT_LEADING;
+    }
+
+    private Optional<Peer> leader() {
+        return leaderId.isEmpty() ? Optional.empty() : quorum.voter(leaderId.getAsInt());
+    }
+
+    // --- decisions
+
+    /// Bounds what decisions may store; to be called before [#start].
+    public void limit(MetadataLimits limits) {
+        room = Optional.of(limits);
+    }
+
+    /// The nodes that vote. On the controller's shard.
+    public Set<Integer> voterIds() {
+        return quorum.voters().stream().map(Peer::id).collect(Collectors.toSet());
+    }
+
+    /// Puts this node in service; completes with the epoch of its registration when its partitions are open.
+    public CompletionStage<Long> register(Registration registration) {
+        return decideAt(registration::decide);
+    }
+
+    /// As [#decide] for decisions that must know at which offset their first record will be.
+    <R> CompletionStage<R> decideAt(BiFunction<MetadataImage, Long, ControllerResult<R>> decision) {
+        return decide(image -> decision.apply(image, log.end().offset()));
+    }
+
+    /// The active controller when it is on another node.
+    public ControllerChannel elsewhere() {
+        return elsewhere;
+    }
+
+    /// Asks the active controller, wherever it is. A question whose answer got lost is asked again, so it must do
+    /// no harm twice.
+    ///
+    /// @param here  decides when it is on this node
+    /// @param there the same question for another node
+    public <R extends Message> CompletionStage<R> ask(Supplier<CompletionStage<R>> here, PeerRequest<R> there) {
+        return isActive()
+                ? here.get()
+                : elsewhere
+                        .ask(there, _ -> true)
+                        .thenCompose(answer ->
+                                answer.isEmpty() ? here.get() : CompletableFuture.completedFuture(answer.get()));
+    }
+
+    /// Takes a decision and completes with its response once it is committed and in force here. Completes on the
+    /// controller's shard; exceptionally with a [NotControllerException] when another node decides.
+    public <R> CompletionStage<R> decide(Function<MetadataImage, ControllerResult<R>> decision) {
+        return decideOr(decision, (_, full) -> CompletableFuture.failedStage(full));
+    }
+
+    /// As above for clients: a decision that the disk has no room for is answered as well. Nothing has
+    /// changed then, and the next one may find room.
+    ///
+    /// @param refuse turns the response into one that says so, with the reason and what to do
+    public <R> CompletionStage<R> decide(
+            Function<MetadataImage, ControllerResult<R>> decision, BiConsumer<R, String> refuse) {
+        return decideOr(decision, (response, full) -> {
+            refuse.accept(
+                    response, full instanceof DiskFullException ? diskIsFull(full) : String.valueOf(full.getMessage()));
+            return CompletableFuture.completedStage(response);
+        });
+    }
+
+    private String diskIsFull(RuntimeException full) {
+        LOG.atWarn().addKeyValue("error", full.getMessage()).log("no room for a decision of the controller");
+        return "The disk with %s on node %s, the active controller, is full, so nothing was changed. Make room there and try again."
+                .formatted(log.log().directory(), leaderId.orElseThrow());
+    }
+
+    private <R> CompletionStage<R> decideOr(
+            Function<MetadataImage, ControllerResult<R>> decision,
+            BiFunction<R, RuntimeException, CompletionStage<R>> withoutRoom) {
+        return shard.ask(() -> {
+            if (!quorum.leads(epoch)) {
+                return CompletableFuture.failedStage(new NotControllerException("this node does not lead the quorum"));
+            }
+            Folded newest = newest();
+            ControllerResult<R> result = decision.apply(newest.image());
+            var answer = new CompletableFuture<R>();
+            if (result.records().isEmpty() && commits.isEmpty() && !publisher.isBusy()) {
+                answer.complete(result.response());
+                return answer;
+            }
+            Folded with;
+            try {
+                with = result.records().isEmpty() ? newest : append(newest.image(), result.records());
+            } catch (DiskFullException | MetadataFullException e) {
+                return withoutRoom.apply(result.response(), e);
+            } catch (RuntimeException e) {
+                // Some callers are on this shard already and expect an answer, not an exception.
+                return CompletableFuture.failedStage(e);
+            }
+            commits.add(with, () -> answer.complete(result.response()), answer);
+            return answer;
+        });
+    }
+
+    /// Everything that this node knows of, in force or not.
+    private Folded newest() {
+        return commits.newest().orElseGet(publisher::newest);
+    }
+
+    private Folded append(MetadataImage before, List<MetadataRecord> records) {
+        var batch = new RecordBatchBuilder(Compression.NONE);
+        // Apache Kafka reads a batch only if all of its records have the same time.
+        long nowMs = shard.nowMs();
+        MetadataImage after = before.apply(records);
+        room.ifPresent(limits -> limits.check(before, records, after));
+        short version = Features.metadataVersion(after);
+        records.forEach(record -> batch.append(nowMs, null, MetadataRecordCodec.bytes(record.at(version))));
+        quorum.append(epoch, batch.build(ByteBufAllocator.DEFAULT));
+        return new Folded(after, log.end().offset(), List.of());
+    }
+
+    /// Completes when this node knows everything that was committed before the question, so that a client finds
+    /// here what it has just changed elsewhere; on the controller's shard.
+    public CompletionStage<Void> caughtUp() {
+        return elsewhere.committedOffset().thenCompose(publisher::reached);
+    }
+
+    // --- what the quorum says
+
+    @Override
+    public void leaderChanged(int newEpoch, OptionalInt newLeader) {
+        if (!newLeader.equals(lastLeader) || newEpoch != lastEpoch) {
+            // A follower may lose contact to the leader and find the same one again.
+            LOG.atInfo()
+                    .addKeyValue("epoch", newEpoch)
+                    .addKeyValue("leader", newLeader.isPresent() ? newLeader.getAsInt() : "none")
+                    .log(newLeader.isPresent() ? "the quorum has another leader" : "the quorum has no leader");
+        }
+        lastEpoch = newEpoch;
+        OptionalInt former = lastLeader;
+        leaderId = newLeader;
+        lastLeader = newLeader.isPresent() ? newLeader : lastLeader;
+        metadata.setController(newLeader);
+        if (quorum.leads(newEpoch)) {
+            Folded all = read(newest(), log.end().offset());
+            if (all.nextOffset() != log.end().offset()) {
+                // Decisions on a part of the metadata would undo the rest.
+                throw new IllegalStateException("the metadata log ends at offset %s, but was read up to %s"
+                        .formatted(log.end().offset(), all.nextOffset()));
+            }
+            commits.add(all);
+            epoch = newEpoch;
+            onActivated.activated(all.image(), former);
+        } else if (epoch != NOT_LEADING) {
+            epoch = NOT_LEADING;
+            commits.giveUp(new NotControllerException("another node leads the quorum now"));
+        }
+        if (newLeader.isPresent()) {
+            firstLeader.complete(null);
+            onLeaderChanged.run();
+        }
+    }
+
+    @Override
+    public void committed(long offset) {
+        committedOffset = offset;
+        advance();
+    }
+
+    /// What is committed takes effect, one step at a time: partitions open and close in the order of the decisions.
+    private void advance() {
+        if (publisher.isBusy()) {
+            return;
+        }
+        List<PendingCommits.Commit> decided = commits.takeUntil(committedOffset);
+        if (!decided.isEmpty()) {
+            publish(decided.getLast().folded(), decided);
+        } else if (commits.isEmpty() && publisher.newest().nextOffset() < committedOffset) {
+            publish(read(publisher.newest(), committedOffset), List.of());
+        }
+    }
+
+    /// What the log says up to `end`. It may begin behind what is known: after a leader's snapshot has come, or when
+    /// what was loaded at the start was given up before it was in force.
+    private Folded read(Folded known, long end) {
+        boolean isBehindTheStart = known.nextOffset() < log.startOffset();
+        return MetadataLoader.more(isBehindTheStart ? MetadataLoader.snapshot(log.snapshots()) : known, log.log(), end);
+    }
+
+    private void publish(Folded next, List<PendingCommits.Commit> decided) {
+        publisher.publish(next, () -> {
+            decided.forEach(commit -> commit.answer().run());
+            try {
+                snapshots.applied(next);
+                advance();
+            } catch (RuntimeException e) {
+                // In this callback the exception would be lost, and the metadata would stay as it is.
+                quorum.fail(e);
+            }
+            if (isStopping && !publisher.isBusy()) {
+                settled.complete(null);
+            }
+        });
+    }
+
+    @Override
+    public void failed(Throwable error) {
+        log.log().fail(error);
+        LOG.atError().setCause(error).log("this node takes no part in the quorum any more");
+        epoch = NOT_LEADING;
+        commits.giveUp(error);
+        firstLeader.completeExceptionally(error);
+        if (error instanceof DirectoryFaultException) {
+            storage.fail(LogManager.METADATA, error);
+        } else {
+            ended.complete(error);
+        }
+    }
+
+    /// Completes with the reason when this node must not go on, for other reasons than its disk.
+    public CompletionStage<Throwable> ended() {
+        return ended.minimalCompletionStage();
+    }
+
+    // --- the end
+
+    /// Lets go of the metadata log as a crash would: the node did not come to life.
+    public void letGo() {
+        log.log().abandon();
+    }
+
+    /// Closes the metadata log after [#stop]. Blocking.
+    ///
+    /// @return whether everything is safely on the disk
+    public boolean close() {
+        boolean failed = log.log().hasFailed();
+        log.log().close();
+        return !failed;
+    }
+
+    /// Waits until what is on its way to the disk is there and in force, and ends taking part in the quorum.
+    ///
+    /// @param timeoutMs after which it fails
+    public CompletionStage<Void> stop(long timeoutMs) {
+        var stopped = new CompletableFuture<Void>();
+        Shard.Timer timeout = shard.schedule(
+                timeoutMs,
+                () -> stopped.completeExceptionally(
+                        new IllegalStateException("the metadata log is still busy after %s ms".formatted(timeoutMs))));
+        settle().whenComplete((_, error) -> {
+            timeout.cancel();
+            if (error == null) {
+                stopped.complete(null);
+            } else {
+                stopped.completeExceptionally(error);
+            }
+        });
+        return stopped;
+    }
+
+    private CompletionStage<Void> settle() {
+        return quorum.stop()
+                .thenCompose(_ -> {
+                    isStopping = true;
+                    return settled();
+                })
+                .thenCompose(_ -> snapshots.stopping(publisher.newest()));
+    }
+
+    private CompletionStage<Void> settled() {
+        if (!publisher.isBusy()) {
+            settled.complete(null);
+        }
+        return settled;
+    }
+}

@@ -1,0 +1,116 @@
+package io.highwater.broker.server.runtime.coordinator;
+
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.group.CoordinatorPartition;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.shard.Shards;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// This node's coordinators of one internal topic. Finds the one that a key belongs to and brings questions to its
+/// shard.
+///
+/// Thread-safety: may be called from any shard; each coordinator is touched on its own.
+public final class CoordinatorRuntime<H extends CoordinatorShard> {
+    private final String topic;
+    private final Shards shards;
+    private final MetadataCache metadata;
+    private final Function<Partition, H> newHost;
+
+    /// By the id of the shard; each map is touched on its shard only.
+    private final List<Map<TopicPartition, H>> hosts;
+
+    public CoordinatorRuntime(String topic, Shards shards, MetadataCache metadata, Function<Partition, H> newHost) {
+        this.topic = topic;
+        this.shards = shards;
+        this.metadata = metadata;
+        this.newHost = newHost;
+        this.hosts = shards.all().stream()
+                .<Map<TopicPartition, H>>map(_ -> new HashMap<>())
+                .toList();
+    }
+
+    public String topic() {
+        return topic;
+    }
+
+    /// The node that coordinates a group id or transactional id; [PartitionImage#NO_LEADER] for none.
+    public int nodeOf(String key) {
+        return partitionOf(key).map(metadata::leaderOf).orElse(PartitionImage.NO_LEADER);
+    }
+
+    /// The partition that a key belongs to; empty while the topic is not there.
+    public Optional<TopicPartition> partitionOf(String key) {
+        int partitions = metadata.partitionCount(topic);
+        return partitions == 0
+                ? Optional.empty()
+                : Optional.of(new TopicPartition(topic, CoordinatorPartition.of(key, partitions)));
+    }
+
+    /// Completes with the answer of the key's coordinator, or with what `refusal` makes of the error when there is none
+    /// to ask.
+    public <T> CompletionStage<T> ask(
+            String key, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
+        return partitionOf(key)
+                .map(id -> askAt(id, question, refusal))
+                .orElseGet(() -> CompletableFuture.completedFuture(refusal.apply(ErrorCode.NOT_COORDINATOR)));
+    }
+
+    /// As [#ask], for each partition of the topic; completes on `home`.
+    public <T> CompletionStage<List<T>> askAll(
+            Shard home, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
+        List<TopicPartition> all = IntStream.range(0, metadata.partitionCount(topic))
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
+        return ScatterGather.gather(home, all, shards::of, id -> askAt(id, question, refusal));
+    }
+
+    /// As [#ask], for the coordinator of one partition.
+    public <T> CompletionStage<T> askAt(
+            TopicPartition id, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
+        Shard shard = shards.of(id);
+        return shard.ask(() -> {
+            H host = hosts.get(shard.id()).get(id);
+            ErrorCode unavailable = host == null ? ErrorCode.NOT_COORDINATOR : host.unavailability();
+            return host == null || unavailable != ErrorCode.NONE
+                    ? CompletableFuture.completedFuture(refusal.apply(unavailable))
+                    : question.apply(host);
+        });
+    }
+
+    /// Tells every coordinator something, each on its shard.
+    public void tellAll(Consumer<H> news) {
+        for (Shard shard : shards.all()) {
+            shard.execute(() -> List.copyOf(hosts.get(shard.id()).values()).forEach(news));
+        }
+    }
+
+    /// A partition of any topic is led here from now on; on the shard of the partition.
+    public void leadershipBegan(Partition partition) {
+        if (partition.id().topic().equals(topic)) {
+            H host = newHost.apply(partition);
+            hosts.get(partition.shard().id()).put(partition.id(), host);
+            host.load();
+        }
+    }
+
+    /// A partition of any topic is not led here any more; on the shard of the partition.
+    public void leadershipEnded(TopicPartition id) {
+        H host = hosts.get(shards.of(id).id()).remove(id);
+        if (host != null) {
+            host.resign();
+        }
+    }
+}

@@ -1,0 +1,362 @@
+package io.highwater.broker.server.runtime.local;
+
+import io.highwater.broker.core.controller.config.ConfigDescriptions;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.TopicImage;
+import io.highwater.broker.log.LogConfig;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.server.metrics.LogMetrics;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.cluster.OfflinePartitions;
+import io.highwater.broker.server.runtime.cluster.Stalls;
+import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
+import io.highwater.broker.server.runtime.partition.FutureReplica;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.Partitions;
+import io.highwater.broker.server.runtime.partition.Removal;
+import io.highwater.broker.server.runtime.replication.ReplicationSetup;
+import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.ScatterGather;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.runtime.storage.LogManager;
+import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes the partitions of this node follow the image of the cluster: opens what is new, closes and deletes what is
+/// gone, and passes on changed roles and settings. Files are opened and deleted in the background.
+public final class ReplicaManager {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
+
+    private final Shards shards;
+    private final Background background;
+    private final LogManager storage;
+    private final Partitions partitions;
+    private final GroupCoordinatorService groups;
+    private final ConfigDescriptions configs;
+    private final OfflinePartitions offline;
+    private final Stalls stalls;
+    private final ReplicaRoles roles;
+    private final ReplicaAlterLogDirsManager moves;
+    private final Opened listener;
+    private final PartitionOpener opener;
+    /// What the partitions follow. One that took long to open needs the image of now.
+    private volatile MetadataImage image = MetadataImage.EMPTY;
+
+    /// @param onDamage         hears of partitions in which something could not be read
+    /// @param writeCheckpoints is called when followers have dropped records; may block
+    /// @param moveThrottle     holds all moves between log directories together to a rate
+    public ReplicaManager(
+            int nodeId,
+            Shards shards,
+            Background background,
+            LogManager storage,
+            Partitions partitions,
+            GroupCoordinatorService groups,
+            TransactionCoordinatorService transactions,
+            ConfigDescriptions configs,
+            LogMetrics metrics,
+            MetadataCache metadata,
+            ReplicationSetup replication,
+            ReplicationThrottle moveThrottle,
+            Consumer<TopicPartition> onDamage,
+            Runnable writeCheckpoints) {
+        this.shards = shards;
+        this.background = background;
+        this.storage = storage;
+        this.partitions = partitions;
+        this.groups = groups;
+        this.configs = configs;
+        this.offline = metadata.offline();
+        this.stalls = metadata.stalls();
+        this.roles = new ReplicaRoles(
+                nodeId,
+                List.of(
+                        groups.coordinators(),
+                        groups.shareGroups().states().coordinators(),
+                        transactions.coordinators()),
+                configs,
+                replication,
+                metadata.reports());
+        this.moves =
+                new ReplicaAlterLogDirsManager(storage, background, partitions, metadata, this::reopen, moveThrottle);
+        this.listener = new Opened(onDamage, writeCheckpoints);
+        this.opener = new PartitionOpener(shards, background, storage, partitions, offline, metrics, listener);
+    }
+
+    /// What becomes of partitions that were opened.
+    private final class Opened implements PartitionOpener.Listener {
+        private final Consumer<TopicPartition> onDamage;
+        private final Runnable writeCheckpoints;
+        private final AtomicBoolean isCheckpointDue = new AtomicBoolean();
+
+        Opened(Consumer<TopicPartition> onDamage, Runnable writeCheckpoints) {
+            this.onDamage = onDamage;
+            this.writeCheckpoints = writeCheckpoints;
+        }
+
+        @Override
+        public void opened(Partition partition) {
+            String name = partition.id().toString();
+            partition
+                    .stall()
+                    .onChange(stall ->
+                            stall.ifPresentOrElse(reason -> stalls.begin(name, reason), () -> stalls.end(name)));
+            roles.assume(partition, image);
+            moves.goOn(partition);
+        }
+
+        @Override
+        public void failed(Partition partition) {
+            roles.end(partition);
+        }
+
+        @Override
+        public void damaged(TopicPartition partition) {
+            onDamage.accept(partition);
+        }
+
+        /// One file tells of all partitions, and many may be cut at a time.
+        @Override
+        public void cut() {
+            if (isCheckpointDue.compareAndSet(false, true)) {
+                background.run(() -> {
+                    isCheckpointDue.set(false);
+                    writeCheckpoints.run();
+                });
+            }
+        }
+    }
+
+    /// Moves replicas from one log directory to another.
+    public ReplicaAlterLogDirsManager moves() {
+        return moves;
+    }
+
+    // --- from one image to the next
+
+    /// Brings this node to the next image. Completes on `home` when everything is in force; a partition that cannot be
+    /// opened is logged and stays away, the others go on.
+    ///
+    /// Nothing happens before the cluster knows this very process: an image of its former life may say that it
+    /// leads in an epoch that is over.
+    public CompletionStage<Void> follow(Shard home, MetadataImage after) {
+        MetadataImage before = image;
+        if (before.brokers().isEmpty() && !roles.isKnown(after)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        image = after;
+        // A topic that was deleted and created anew needs the name of the old folder.
+        return removeDeleted(before, after)
+                .thenCompose(_ -> update(home, before, after))
+                .thenCompose(_ -> background.submit(home, () -> {
+                    storage.forceNames();
+                    return null;
+                }));
+    }
+
+    private CompletionStage<Void> removeDeleted(MetadataImage before, MetadataImage after) {
+        var steps = new ArrayList<CompletionStage<?>>();
+        var names = new ArrayList<String>();
+        for (TopicImage topic : before.topicsNotIn(after)) {
+            if (after.topic(topic.id()).isEmpty()) {
+                names.add(topic.name());
+                topic.partitions()
+                        .forEach(partition ->
+                                steps.add(remove(new TopicPartition(topic.name(), partition.partition()))));
+            }
+        }
+        if (!names.isEmpty()) {
+            groups.topicsDeleted(names);
+        }
+        return ScatterGather.allOf(shards.first(), steps);
+    }
+
+    private CompletionStage<Void> update(Shard home, MetadataImage before, MetadataImage after) {
+        var steps = new ArrayList<CompletionStage<?>>();
+        // Before the first image this node knew nothing: what is in it was there in an earlier life.
+        boolean isNew = !before.brokers().isEmpty();
+        // Settings first: how many replicas must be in sync counts for what was decided about them afterwards.
+        if (!before.configs().equals(after.configs())) {
+            reconfigure(before, after);
+        }
+        // Then the living brokers: a leader must not want a replica back that the same decision has fenced.
+        if (!before.brokers().equals(after.brokers())) {
+            steps.add(partitions.askAll(home, partition -> {
+                if (!roles.isKnown(before)) {
+                    roles.assume(partition, after);
+                }
+                roles.brokersChanged(partition, after);
+                return partition.id();
+            }));
+        }
+        for (TopicImage topic : after.topicsNotIn(before)) {
+            TopicImage old = before.topic(topic.id()).orElse(null);
+            if (!Objects.equals(old, topic)) {
+                update(old, topic, after, isNew, steps);
+            }
+        }
+        return ScatterGather.allOf(home, steps);
+    }
+
+    private void update(
+            @Nullable TopicImage old,
+            TopicImage topic,
+            MetadataImage after,
+            boolean isNew,
+            List<CompletionStage<?>> steps) {
+        var arriving = new ArrayList<TopicPartition>();
+        for (PartitionImage partition : topic.partitions()) {
+            PartitionImage was =
+                    old == null ? null : old.partition(partition.partition()).orElse(null);
+            if (was != null && partition.equals(was)) {
+                continue;
+            }
+            boolean wasHere = was != null && roles.isReplica(was);
+            var id = new TopicPartition(topic.name(), partition.partition());
+            if (!roles.isReplica(partition)) {
+                if (wasHere) {
+                    steps.add(remove(id));
+                }
+            } else if (wasHere) {
+                steps.add(assume(id, after));
+            } else {
+                arriving.add(id);
+            }
+        }
+        Map<String, String> settings = configs.topicConfig(after, topic.name());
+        steps.addAll(opener.open(arriving, new PartitionOpener.Request(topic.id(), settings, isNew)));
+    }
+
+    private CompletionStage<Void> assume(TopicPartition id, MetadataImage decided) {
+        return shards.of(id).ask(() -> {
+            Partition partition = partitions.find(id);
+            if (partition != null) {
+                roles.assume(partition, decided);
+            }
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    private void reconfigure(MetadataImage before, MetadataImage after) {
+        for (TopicImage topic : after.topics()) {
+            if (before.topic(topic.id()).isEmpty()) {
+                continue;
+            }
+            try {
+                reconfigure(topic, configs.topicConfig(after, topic.name()), configs.minInSync(after, topic.name()));
+            } catch (IllegalArgumentException e) {
+                LOG.atError()
+                        .addKeyValue("topic", topic.name())
+                        .setCause(e)
+                        .log("the settings of a topic make no sense here; it keeps the old ones");
+            }
+        }
+    }
+
+    private void reconfigure(TopicImage topic, Map<String, String> settings, int minInsyncReplicas) {
+        LogConfig config = LogConfig.of(settings);
+        for (PartitionImage partition : topic.partitions()) {
+            var id = new TopicPartition(topic.name(), partition.partition());
+            shards.of(id).run(() -> {
+                Partition here = partitions.find(id);
+                if (here != null) {
+                    here.reconfigure(config, minInsyncReplicas);
+                    here.throttling().configure(settings);
+                }
+            });
+        }
+    }
+
+    // --- partitions that leave
+
+    /// A partition that cannot be removed does not hold up the others.
+    private CompletionStage<Void> remove(TopicPartition id) {
+        Shard shard = shards.of(id);
+        return shard.ask(() -> {
+                    Partition partition = partitions.remove(id);
+                    offline.remove(id);
+                    if (partition == null) {
+                        // It could not be opened, but its folder is there.
+                        return delete(shard, id, () -> {});
+                    }
+                    partition.future().ifPresent(FutureReplica::cancel);
+                    return stop(partition)
+                            .thenCompose(
+                                    _ -> delete(shard, id, () -> partition.log().abandon()));
+                })
+                .exceptionally(error -> {
+                    LOG.atError()
+                            .addKeyValue("partition", id)
+                            .setCause(error)
+                            .log("a deleted partition could not be removed from the disk");
+                    return null;
+                });
+    }
+
+    private CompletionStage<Void> stop(Partition partition) {
+        CompletionStage<Void> stopped = partition.stop();
+        roles.end(partition);
+        return stopped;
+    }
+
+    private CompletionStage<Void> delete(Shard shard, TopicPartition id, Runnable letGo) {
+        return background
+                .submit(shard, () -> {
+                    letGo.run();
+                    return storage.delete(id);
+                })
+                .thenAccept(deletion -> {
+                    background.run(new Removal(id, deletion));
+                    // After a crash, a checkpoint that still names it would pass for the loss of a folder.
+                    listener.cut();
+                });
+    }
+
+    // --- partitions that change their directory
+
+    /// Closes a partition for a moment and opens it again, in the role that it has by then.
+    ///
+    /// @param exchange closes its log and says to the storage which one to open; may block
+    private void reopen(Partition partition, Runnable exchange) {
+        TopicPartition id = partition.id();
+        Shard shard = partition.shard();
+        offline.suspend(id);
+        partitions.remove(id);
+        stop(partition)
+                .thenCompose(_ -> background.submit(shard, () -> {
+                    exchange.run();
+                    return id;
+                }))
+                .thenCompose(_ -> opener.open(
+                        shard,
+                        List.of(id),
+                        new PartitionOpener.Request(
+                                partition.topicId(), configs.topicConfig(image, id.topic()), false)))
+                .thenCompose(_ -> isWanted(partition) ? CompletableFuture.completedFuture(null) : remove(id))
+                .exceptionally(error -> {
+                    opener.giveUp(id, error);
+                    return null;
+                });
+    }
+
+    /// Whether it was not deleted or moved to another node while it was closed.
+    private boolean isWanted(Partition partition) {
+        return image.topic(partition.topicId())
+                .flatMap(topic -> topic.partition(partition.id().partition()))
+                .filter(roles::isReplica)
+                .isPresent();
+    }
+}

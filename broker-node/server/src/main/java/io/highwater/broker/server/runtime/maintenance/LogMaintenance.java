@@ -1,0 +1,100 @@
+package io.highwater.broker.server.runtime.maintenance;
+
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.server.metrics.CompactionMetrics;
+import io.highwater.broker.server.metrics.LogMetrics;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
+import io.highwater.broker.server.runtime.partition.Partitions;
+import io.highwater.broker.server.runtime.peer.Peers;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shards;
+import io.highwater.broker.server.runtime.storage.LogManager;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// All that looks after the logs of a node.
+public final class LogMaintenance implements AutoCloseable {
+    private final CheckpointWriter checkpoints;
+    private final PeriodicLogTasks maintenance;
+    private final LogCleanerManager compactor;
+    private final Scrubber scrubber;
+
+    /// @param retentionCheckMs     between two looks for old segments
+    /// @param producerExpirationMs how long a silent producer is remembered; asked again and again
+    /// @param compaction           what holds now; asked again and again
+    /// @param scrubBytesPerSecond  how fast closed segments are read again; 0 reads nothing
+    /// @param scrubIntervalMs      how long to rest between two rounds
+    public record Settings(
+            long retentionCheckMs,
+            long producerCheckMs,
+            LongSupplier producerExpirationMs,
+            Supplier<CompactionSetup> compaction,
+            long scrubBytesPerSecond,
+            long scrubIntervalMs) {}
+
+    /// @param random secrets of the hashes of keys
+    public LogMaintenance(
+            int nodeId,
+            Settings settings,
+            Shards shards,
+            Background background,
+            Partitions partitions,
+            LogManager storage,
+            MetadataCache metadata,
+            Peers peers,
+            LogMetrics metrics,
+            CompactionMetrics compactionMetrics,
+            RandomGenerator random) {
+        this.checkpoints = new CheckpointWriter(shards.first(), partitions, storage);
+        this.maintenance = new PeriodicLogTasks(
+                shards.first(),
+                background,
+                partitions,
+                checkpoints,
+                settings.retentionCheckMs(),
+                settings.producerCheckMs(),
+                settings.producerExpirationMs());
+        this.compactor = new LogCleanerManager(
+                settings.compaction(), shards.first(), partitions, storage, checkpoints, compactionMetrics, random);
+        var repair = new DamageRepair(nodeId, shards, background, partitions, metadata, peers, metrics);
+        this.scrubber = new Scrubber(
+                shards,
+                background,
+                partitions,
+                metrics,
+                repair::begin,
+                settings.scrubBytesPerSecond(),
+                settings.scrubIntervalMs());
+    }
+
+    /// Writes down how far all logs are safe.
+    public CheckpointWriter checkpoints() {
+        return checkpoints;
+    }
+
+    /// Something of a partition could not be read: it is looked at soon.
+    public void suspect(TopicPartition partition) {
+        scrubber.hurry(partition);
+    }
+
+    /// Begins everything but compaction.
+    public void start() {
+        maintenance.start();
+        scrubber.start();
+    }
+
+    /// Begins to compact, on threads of its own.
+    public void compact() {
+        compactor.start();
+    }
+
+    /// Begins nothing more, and writes no more checkpoints: the last ones are written when the logs are closed. Blocks
+    /// until compaction has let go of them.
+    @Override
+    public void close() {
+        scrubber.close();
+        compactor.close();
+        maintenance.stop();
+    }
+}

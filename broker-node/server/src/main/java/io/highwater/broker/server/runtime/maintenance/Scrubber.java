@@ -1,0 +1,221 @@
+package io.highwater.broker.server.runtime.maintenance;
+
+import io.highwater.broker.log.ScrubTask;
+import io.highwater.broker.log.segment.DamagedRange;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.server.metrics.LogMetrics;
+import io.highwater.broker.server.runtime.partition.Partition;
+import io.highwater.broker.server.runtime.partition.Partitions;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.shard.Shards;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads data that clients may never read: one segment after the other of all that are closed and on the disk, at a
+/// bounded rate, round after round. What has rotted is reported and not served any more; the rest of its segment is.
+///
+/// Kafka has no such thing: there, damage below the recovery point is found by the consumer that happens upon it.
+///
+/// Thread-safety: owned by the first shard.
+public final class Scrubber implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+    /// How much is read at a time. At the default rate that is a short read every half second.
+    private static final int CHUNK_BYTES = 1024 * 1024;
+
+    private static final long MILLIS = 1_000;
+
+    private final Shards shards;
+    private final Background background;
+    private final Partitions partitions;
+    private final LogMetrics metrics;
+    private final Consumer<TopicPartition> onDamage;
+    private final long bytesPerSecond;
+    private final long intervalMs;
+    private final ArrayDeque<TopicPartition> toDo = new ArrayDeque<>();
+    private volatile boolean stopped;
+    /// Partitions with a failed read since the last round began.
+    private final Set<TopicPartition> suspects = new HashSet<>();
+    /// Until the next round, while nothing is read.
+    private Shard.@Nullable Timer rest;
+
+    private long fromOffset;
+
+    /// @param onDamage       hears of partitions in which something was found
+    /// @param bytesPerSecond how fast to read; 0 reads nothing
+    /// @param intervalMs     how long to rest between two rounds
+    public Scrubber(
+            Shards shards,
+            Background background,
+            Partitions partitions,
+            LogMetrics metrics,
+            Consumer<TopicPartition> onDamage,
+            long bytesPerSecond,
+            long intervalMs) {
+        this.shards = shards;
+        this.background = background;
+        this.partitions = partitions;
+        this.metrics = metrics;
+        this.onDamage = onDamage;
+        this.bytesPerSecond = bytesPerSecond;
+        this.intervalMs = intervalMs;
+    }
+
+    /// Begins the first round after one interval, or a minute if that is shorter: a start has better things to do.
+    public void start() {
+        if (bytesPerSecond > 0) {
+            rest(Math.min(intervalMs, 60 * MILLIS));
+        }
+    }
+
+    /// A read of a partition failed: it comes next, once in a round.
+    public void hurry(TopicPartition id) {
+        shards.first().execute(() -> {
+            if (stopped || bytesPerSecond == 0 || !suspects.add(id)) {
+                return;
+            }
+            toDo.addFirst(id);
+            if (rest != null) {
+                rest.cancel();
+                nextPartition();
+            }
+        });
+    }
+
+    /// Begins nothing more; a piece that is being read is read to its end.
+    @Override
+    public void close() {
+        stopped = true;
+    }
+
+    private Shard.Timer later(long delayMs, Runnable step) {
+        return shards.first().schedule(delayMs, () -> {
+            if (!stopped) {
+                step.run();
+            }
+        });
+    }
+
+    private void rest(long ms) {
+        rest = later(ms, this::beginRound);
+    }
+
+    private void beginRound() {
+        rest = null;
+        suspects.clear();
+        partitions.askAll(shards.first(), Partition::id).thenAccept(all -> {
+            toDo.addAll(all);
+            nextPartition();
+        });
+    }
+
+    private void nextPartition() {
+        rest = null;
+        TopicPartition next = toDo.poll();
+        fromOffset = 0;
+        if (next == null) {
+            rest(intervalMs);
+        } else {
+            nextSegment(next);
+        }
+    }
+
+    private void nextSegment(TopicPartition id) {
+        ask(id).whenComplete((task, error) -> shards.first().run(() -> {
+            if (error != null || task.isEmpty()) {
+                nextPartition();
+            } else {
+                fromOffset = task.get().baseOffset() + 1;
+                step(id, task.get());
+            }
+        }));
+    }
+
+    private CompletionStage<Optional<ScrubTask>> ask(TopicPartition id) {
+        return shards.of(id).ask(() -> {
+            Partition partition = partitions.find(id);
+            return CompletableFuture.completedFuture(partition == null ? Optional.empty() : prepare(partition));
+        });
+    }
+
+    /// A closed segment is opened when it is first needed, and that may fail.
+    private Optional<ScrubTask> prepare(Partition partition) {
+        try {
+            return partition.maintenance().prepareScrub(fromOffset);
+        } catch (DirectoryFaultException e) {
+            partition.reader().unreadable(e);
+            return Optional.empty();
+        }
+    }
+
+    private void step(TopicPartition id, ScrubTask task) {
+        background.submit(shards.first(), () -> task.step(CHUNK_BYTES)).whenComplete((bytes, error) -> {
+            if (error != null || stopped) {
+                task.close();
+                fail(id, error);
+                return;
+            }
+            metrics.scrubbed(bytes);
+            if (bytes > 0) {
+                later(bytes * MILLIS / bytesPerSecond, () -> step(id, task));
+            } else {
+                end(id, task);
+            }
+        });
+    }
+
+    private void fail(TopicPartition id, @Nullable Throwable error) {
+        if (error != null) {
+            shards.of(id).execute(() -> {
+                Partition partition = partitions.find(id);
+                if (partition != null) {
+                    partition.fault(error);
+                }
+            });
+            nextPartition();
+        }
+    }
+
+    private void end(TopicPartition id, ScrubTask task) {
+        shards.of(id)
+                .<List<DamagedRange>>ask(() -> {
+                    Partition partition = partitions.find(id);
+                    List<DamagedRange> damage = partition == null
+                            ? List.of()
+                            : partition.maintenance().scrubbed(task);
+                    task.close();
+                    return CompletableFuture.completedFuture(damage);
+                })
+                .whenComplete((damage, error) -> shards.first().run(() -> {
+                    if (error == null) {
+                        damage.forEach(range -> report(id, task.baseOffset(), range));
+                        if (!damage.isEmpty()) {
+                            onDamage.accept(id);
+                        }
+                    }
+                    nextSegment(id);
+                }));
+    }
+
+    private void report(TopicPartition id, long segment, DamagedRange range) {
+        metrics.damaged();
+        LOG.atError()
+                .addKeyValue("topic", id.topic())
+                .addKeyValue("partition", id.partition())
+                .addKeyValue("segment", segment)
+                .addKeyValue("offset", range.offset())
+                .addKeyValue("position", range.position())
+                .addKeyValue("lostBytes", range.end() - range.position())
+                .log("records on the disk are damaged and not served any more: {}", range.reason());
+    }
+}

@@ -1,0 +1,361 @@
+package io.highwater.broker.server.runtime.partition;
+
+import io.highwater.broker.core.replication.PartitionLeader;
+import io.highwater.broker.core.replication.ReplicationEffect;
+import io.highwater.broker.core.replication.ReplicationEvent;
+import io.highwater.broker.core.transaction.TransactionVersion;
+import io.highwater.broker.log.AppendOrigin;
+import io.highwater.broker.log.AppendResult;
+import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.ProducerIdAndEpoch;
+import io.highwater.broker.protocol.record.BatchValidation;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// One partition that is led here, from the beginning of a leader epoch to its end: takes records, and answers
+/// producers when the records are as safe as they asked for.
+///
+/// ```
+/// append → log → flush or followers → high watermark → producers answered, consumers woken
+/// ```
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class LeaderRole implements Role {
+    private static final long NOTHING_DEFERRED = Long.MAX_VALUE;
+
+    private final Partition partition;
+    private final PartitionLog log;
+    private final Shard shard;
+    private final PartitionLeader leader;
+    private final InSyncReplicaChanges changes;
+    private final ValidationQueue validation;
+    private final TransactionGate transactions;
+    private final DelayedProduces waitingForAll;
+    private final DelayedProduces waitingForLeader;
+    /// A coordinator's record is in the log, so it counts as soon as enough replicas are back: the coordinator waits
+    /// until it knows.
+    private final DelayedProduces coordinators;
+
+    private final LowWatermark lowWatermark;
+    /// No request waits for the records from this offset on.
+    private long deferredFrom = NOTHING_DEFERRED;
+    /// The high watermark that calls for a checkpoint; see [#checkpointIfDue].
+    private long checkpointAt = Long.MAX_VALUE;
+    /// What producers hear once this leadership is over.
+    private @Nullable AppendOutcome end;
+
+    LeaderRole(Partition partition, PartitionLeader leader, InSyncReplicaChanges changes, ValidationQueue validation) {
+        this.partition = partition;
+        this.log = partition.log();
+        this.shard = partition.shard();
+        this.leader = leader;
+        this.changes = changes;
+        this.validation = validation;
+        this.transactions = new TransactionGate(partition, this);
+        this.waitingForAll = new DelayedProduces(shard);
+        this.waitingForLeader = new DelayedProduces(shard);
+        this.coordinators = new DelayedProduces(shard);
+        this.lowWatermark = new LowWatermark(shard, leader);
+    }
+
+    @Override
+    public int leaderEpoch() {
+        return leader.leaderEpoch();
+    }
+
+    @Override
+    public long highWatermark() {
+        return leader.highWatermark();
+    }
+
+    public PartitionLeader rules() {
+        return leader;
+    }
+
+    public TransactionGate transactions() {
+        return transactions;
+    }
+
+    /// Whether an append that waits for all in-sync replicas would be taken now.
+    public boolean isWritable() {
+        return refuse(Partition.ACKS_ALL) == null;
+    }
+
+    /// Completes on this shard when everything in the log is committed, or with the reason why it may never be.
+    public CompletionStage<ErrorCode> committed() {
+        expedite();
+        CompletionStage<AppendOutcome> outcome = end == null
+                ? commit(log.nextOffset(), AppendOutcome.written(-1, -1, log.logStartOffset()), Integer.MAX_VALUE)
+                : done(end);
+        return outcome.thenApply(AppendOutcome::error);
+    }
+
+    /// Completes on this shard when the logs of all in-sync replicas start where this one does, or with the reason why
+    /// that is not known.
+    public CompletionStage<ErrorCode> startReplicated(int timeoutMs) {
+        return lowWatermark.await(log.logStartOffset(), timeoutMs);
+    }
+
+    // --- append
+
+    /// What comes with a client's batch: see [Partition#append].
+    record ProduceParams(
+            short acks, int timeoutMs, @Nullable TransactionVerifier verifier, Runnable onConsumed) {}
+
+    CompletionStage<AppendOutcome> produce(ByteBuf batch, ProduceParams params) {
+        AppendOutcome refusal = refuse(params.acks());
+        return refusal == null
+                ? validation.enter(batch, verdict -> admitted(verdict, params))
+                : refused(refusal, params);
+    }
+
+    private CompletionStage<AppendOutcome> admitted(BatchValidation verdict, ProduceParams params) {
+        TransactionVerifier verifier = params.verifier();
+        return switch (verdict) {
+            case BatchValidation.Valid(var batch)
+            when verifier != null && batch.isTransactional() -> appendInTransaction(batch, verifier, params);
+            case BatchValidation.Valid(var batch) -> consume(batch.slice(), params);
+            case BatchValidation.Invalid(var error, var message, var records) ->
+                refused(new AppendOutcome(error, -1, -1, log.logStartOffset(), message, records), params);
+            case BatchValidation.TooLarge _ ->
+                throw new IllegalStateException("the gate answers for what is too large");
+        };
+    }
+
+    private CompletionStage<AppendOutcome> appendInTransaction(
+            RecordBatch batch, TransactionVerifier verifier, ProduceParams params) {
+        var producer = new ProducerIdAndEpoch(batch.producerId(), batch.producerEpoch());
+        boolean needsEarlierBatch = verifier.version() == TransactionVersion.V2 && batch.baseSequence() != 0;
+        ByteBuf kept = batch.slice().retain();
+        return transactions.enter(producer, verifier, verdict -> {
+            try {
+                if (verdict != ErrorCode.NONE) {
+                    return refused(AppendOutcome.failed(verdict, verdict.message()), params);
+                }
+                if (needsEarlierBatch && !partition.log().producers().knows(producer.id())) {
+                    var early = AppendOutcome.failed(
+                            ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, "A transaction begins with sequence 0");
+                    return refused(early, params);
+                }
+                return consume(kept, params);
+            } finally {
+                kept.release();
+            }
+        });
+    }
+
+    private CompletionStage<AppendOutcome> consume(ByteBuf batch, ProduceParams params) {
+        CompletionStage<AppendOutcome> outcome =
+                append(batch, params.acks(), params.timeoutMs(), AppendOrigin.ADMITTED);
+        params.onConsumed().run();
+        return outcome;
+    }
+
+    private static CompletionStage<AppendOutcome> refused(AppendOutcome refusal, ProduceParams params) {
+        params.onConsumed().run();
+        return done(refusal);
+    }
+
+    /// As [Partition#appendInternal], for a batch that nothing waits for. It wakes no follower: it goes with the next
+    /// answer to each, within `replica.fetch.wait.max.ms`, or after [#expedite].
+    public CompletionStage<AppendOutcome> appendDeferred(ByteBuf batch) {
+        deferredFrom = Math.min(deferredFrom, log.nextOffset());
+        return write(batch, Partition.ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL);
+    }
+
+    /// A request has begun to wait for all that is in the log.
+    public void expedite() {
+        if (deferredFrom != NOTHING_DEFERRED) {
+            deferredFrom = NOTHING_DEFERRED;
+            if (leader.highWatermark() < log.nextOffset()) {
+                partition.fetches().wakeFollowers();
+            }
+        }
+    }
+
+    long deferredFrom() {
+        return deferredFrom;
+    }
+
+    CompletionStage<AppendOutcome> append(ByteBuf batch, short acks, int timeoutMs, AppendOrigin origin) {
+        CompletionStage<AppendOutcome> outcome = write(batch, acks, timeoutMs, origin);
+        expedite();
+        return outcome;
+    }
+
+    private CompletionStage<AppendOutcome> write(ByteBuf batch, short acks, int timeoutMs, AppendOrigin origin) {
+        // The leadership may have ended while the batch was looked at.
+        AppendOutcome refusal = refuse(acks);
+        if (refusal != null) {
+            return done(refusal);
+        }
+        AppendResult result;
+        try {
+            result = log.append(batch, leader.leaderEpoch(), origin, shard.nowMs());
+        } catch (DirectoryFaultException e) {
+            partition.fault(e);
+            return done(AppendOutcome.failed(ErrorCode.KAFKA_STORAGE_ERROR, String.valueOf(e.getMessage())));
+        }
+        if (!result.isAccepted()) {
+            return done(new AppendOutcome(
+                    result.error(), -1, -1, log.logStartOffset(), result.message(), result.recordErrors()));
+        }
+        return appended(batch.readableBytes(), result, acks, timeoutMs, origin);
+    }
+
+    /// Null when this partition takes records now.
+    private @Nullable AppendOutcome refuse(short acks) {
+        if (end != null) {
+            return end;
+        }
+        ErrorCode refusal =
+                partition.tiering().awaitsStore() ? ErrorCode.NOT_LEADER_OR_FOLLOWER : leader.checkProduce(acks);
+        return refusal == ErrorCode.NONE ? null : AppendOutcome.failed(refusal, refusal.message());
+    }
+
+    private CompletionStage<AppendOutcome> appended(
+            int bytes, AppendResult result, short acks, int timeoutMs, AppendOrigin origin) {
+        var outcome = AppendOutcome.written(result.baseOffset(), result.logAppendTimeMs(), log.logStartOffset());
+        leader.on(new ReplicationEvent.Appended(
+                log.nextOffset(), leader.hasFollowers() ? partition.shard().monotonicMs() : 0));
+        durable();
+        partition.appended(result.duplicate() ? 0 : bytes, result.rolled());
+        long nextOffset = result.lastOffset() + 1;
+        if (origin == AppendOrigin.INTERNAL) {
+            return commit(nextOffset, outcome, timeoutMs);
+        }
+        Optional<ErrorCode> known = leader.outcome(acks, nextOffset);
+        if (known.isPresent()) {
+            return done(
+                    known.get() == ErrorCode.NONE
+                            ? outcome
+                            : AppendOutcome.failed(known.get(), known.get().message()));
+        }
+        return (acks == Partition.ACKS_ALL ? waitingForAll : waitingForLeader).await(nextOffset, outcome, timeoutMs);
+    }
+
+    private CompletionStage<AppendOutcome> commit(long nextOffset, AppendOutcome outcome, int timeoutMs) {
+        return leader.highWatermark() >= nextOffset
+                ? done(outcome)
+                : coordinators.await(nextOffset, outcome, timeoutMs);
+    }
+
+    private static CompletionStage<AppendOutcome> done(AppendOutcome outcome) {
+        return CompletableFuture.completedFuture(outcome);
+    }
+
+    // --- what moves the high watermark
+
+    /// More of our own log may be durable.
+    void durable() {
+        List<ReplicationEffect> effects = leader.on(new ReplicationEvent.Durable(log.durableOffset()));
+        waitingForLeader.completeUpTo(leader.durableOffset());
+        carryOut(effects);
+    }
+
+    /// As [PartitionLeader#committed].
+    void committed(long offset) {
+        carryOut(leader.committed(offset, partition.shard().monotonicMs()));
+    }
+
+    /// The log goes on behind the records in the object store.
+    void skipped() {
+        committed(log.nextOffset());
+        partition.fetches().wakeFollowers();
+        partition.flush();
+    }
+
+    /// A follower's fetch, which also says where its log starts; as [#on].
+    ErrorCode fetched(ReplicationEvent.Fetched fetch, long logStartOffset) {
+        lowWatermark.reported(fetch.replica(), logStartOffset);
+        return on(fetch);
+    }
+
+    /// Something happened to the followers, or the controller has decided.
+    ///
+    /// @return `NONE`, or why a follower's fetch is refused
+    public ErrorCode on(ReplicationEvent event) {
+        ErrorCode refusal = carryOut(leader.on(event));
+        lowWatermark.check();
+        if (leader.isUnderMinInSync()) {
+            ErrorCode error = ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+            waitingForAll.failAll(AppendOutcome.failed(error, error.message()));
+        }
+        return refusal;
+    }
+
+    void reconfigure(int minInSyncReplicas) {
+        carryOut(leader.reconfigure(minInSyncReplicas));
+    }
+
+    private ErrorCode carryOut(List<ReplicationEffect> effects) {
+        ErrorCode refusal = ErrorCode.NONE;
+        for (ReplicationEffect effect : effects) {
+            switch (effect) {
+                case ReplicationEffect.HighWatermark(long offset) -> {
+                    waitingForAll.completeUpTo(offset);
+                    coordinators.completeUpTo(offset);
+                    partition.fetches().highWatermarkMoved();
+                    checkpointIfDue();
+                }
+                case ReplicationEffect.Reject rejection -> refusal = rejection.error();
+                case ReplicationEffect.Propose proposal -> propose(proposal);
+            }
+        }
+        return refusal;
+    }
+
+    /// @param formerHighWatermark before this leadership
+    void begun(long formerHighWatermark) {
+        if (formerHighWatermark < log.nextOffset()
+                && log.epochs().latestEpoch() < leaderEpoch() - 1
+                && leader.state().replicas().size() > 1) {
+            checkpointAt = log.nextOffset();
+            checkpointIfDue();
+        }
+    }
+
+    /// A leader of an epoch in between may have other records at the offsets that this one has inherited. After a power
+    /// failure, only the high watermark tells the controller which of them were committed.
+    private void checkpointIfDue() {
+        if (highWatermark() >= checkpointAt) {
+            checkpointAt = Long.MAX_VALUE;
+            partition.listeners().checkpointDue();
+        }
+    }
+
+    private void propose(ReplicationEffect.Propose proposal) {
+        changes.propose(partition, proposal).thenAccept(refusal -> {
+            if (end == null) {
+                on(refusal);
+            }
+        });
+    }
+
+    // --- the end
+
+    /// Refuses waiting requests; later ones get the same answer.
+    void end(AppendOutcome answer) {
+        end = answer;
+        failWaiting(answer);
+    }
+
+    boolean hasEnded() {
+        return end != null;
+    }
+
+    void failWaiting(AppendOutcome failure) {
+        waitingForAll.failAll(failure);
+        waitingForLeader.failAll(failure);
+        coordinators.failAll(failure);
+        lowWatermark.failAll(failure);
+    }
+}

@@ -1,0 +1,144 @@
+package io.highwater.broker.server.runtime.partition;
+
+import io.highwater.broker.log.DeletionTask;
+import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.ScrubTask;
+import io.highwater.broker.log.segment.CorruptBatchException;
+import io.highwater.broker.log.segment.DamagedRange;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What keeps one partition small and sound: forgetting producers, deleting records, and looking for damage.
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class PartitionMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionMaintenance.class);
+
+    private final Partition partition;
+    private final PartitionLog log;
+    private final Shard shard;
+    private final Background background;
+    private IntConsumer onProducers = _ -> {};
+    private int producers;
+
+    PartitionMaintenance(Partition partition, Background background) {
+        this.partition = partition;
+        this.log = partition.log();
+        this.shard = partition.shard();
+        this.background = background;
+    }
+
+    // --- producers
+
+    /// How many producers it remembered when it was last counted.
+    int producers() {
+        return producers;
+    }
+
+    /// Tells from now on how many more producers are remembered, or fewer: at first all of them.
+    void onProducers(IntConsumer listener) {
+        onProducers = listener;
+        producers = 0;
+        countProducers();
+    }
+
+    void countProducers() {
+        int now = log.producers().count();
+        if (now != producers) {
+            int change = now - producers;
+            producers = now;
+            onProducers.accept(change);
+        }
+    }
+
+    /// When each of its producers was last active.
+    LongStream producerActivity() {
+        return log.producers().activity();
+    }
+
+    /// Forgets producers that were not active for `silentMs`.
+    ///
+    /// @return how many
+    public int forgetProducers(long nowMs, long silentMs) {
+        int forgotten = log.expireProducers(nowMs, silentMs);
+        countProducers();
+        return forgotten;
+    }
+
+    // --- deletion
+
+    /// Takes everything before `offset` from readers; -1 means all that they can see. A log that is only compacted
+    /// loses nothing this way.
+    public ErrorCode deleteRecords(long offset) {
+        if (!log.config().deletes()) {
+            return ErrorCode.POLICY_VIOLATION;
+        }
+        long before = offset == -1 ? partition.highWatermark() : offset;
+        if (before > partition.highWatermark()) {
+            return ErrorCode.OFFSET_OUT_OF_RANGE;
+        }
+        ErrorCode error = log.deleteRecords(before);
+        partition.startMoved();
+        return error;
+    }
+
+    /// Drops what retention does not keep, and producers that have been silent for long.
+    public void cleanUp(long producerExpirationMs) {
+        if (!partition.isInUse()) {
+            return;
+        }
+        forgetProducers(shard.nowMs(), producerExpirationMs);
+        try {
+            DeletionTask deletion = log.deleteOldSegments(shard.nowMs(), partition.highWatermark());
+            if (!deletion.isEmpty()) {
+                LOG.atInfo()
+                        .addKeyValue("partition", partition.id())
+                        .addKeyValue("offset", log.logStartOffset())
+                        .log("dropped old segments");
+                deleteLater(deletion);
+                partition.fetches().wakeParked();
+            }
+        } catch (DiskFullException e) {
+            LOG.atDebug()
+                    .addKeyValue("partition", partition.id())
+                    .setCause(e)
+                    .log("no room to drop old segments; tried again");
+        } catch (DirectoryFaultException | CorruptBatchException e) {
+            partition.reader().unreadable(e);
+        }
+    }
+
+    /// Files that are no longer part of the log go after a while: a client may still be reading them.
+    public void deleteLater(DeletionTask deletion) {
+        if (!deletion.isEmpty()) {
+            shard.schedule(deletion.delayMs(), () -> background.run(new Removal(partition.id(), deletion)));
+        }
+    }
+
+    // --- damage
+
+    /// The next closed segment to be read again.
+    public Optional<ScrubTask> prepareScrub(long fromOffset) {
+        return !partition.isInUse()
+                ? Optional.empty()
+                : log.scrubber().prepare(fromOffset).or(() -> log.scrubber().prepareActive(fromOffset));
+    }
+
+    public List<DamagedRange> scrubbed(ScrubTask task) {
+        try {
+            return !partition.isInUse() ? List.of() : log.scrubber().scrubbed(task);
+        } catch (DirectoryFaultException | CorruptBatchException e) {
+            partition.reader().unreadable(e);
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.highwater.broker.server.runtime.quorum;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.broker.core.raft.ElectionState;
+import io.highwater.broker.core.raft.ReplicaKey;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.TextChecksum;
+import io.highwater.broker.protocol.Uuid;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The file `quorum-state` beside the metadata log: what this replica must never forget of elections. Kafka's
+/// version 1, a line of JSON.
+final class QuorumStateStore {
+    private static final int NO_NODE = -1;
+    private static final String FILE_NAME = "quorum-state";
+    private final Disk disk;
+    private final Path file;
+
+    QuorumStateStore(Disk disk, Path directory) {
+        this.disk = disk;
+        this.file = directory.resolve(FILE_NAME);
+    }
+
+    /// Whether another program has written it since. Version 0.1 counts as one.
+    static boolean isForeign(Disk disk, Path directory) {
+        Path file = directory.resolve(FILE_NAME);
+        // Apache Kafka ends it with the JSON, this broker with a line break.
+        return disk.exists(file) && new String(disk.readAll(file), UTF_8).endsWith("}");
+    }
+
+    /// What was written last.
+    ///
+    /// @param logEpoch the newest epoch in the log, for logs from before there were elections
+    /// @param isAlone  whether no other node votes: then an epoch begins in the log before it is noted here, and a
+    /// crash may come in between
+    ElectionState read(int logEpoch, boolean isAlone) {
+        if (!disk.exists(file)) {
+            return new ElectionState(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());
+        }
+        String text = TextChecksum.read(disk, file)
+                .orElseThrow(() -> new DamagedMetadataException(file, "it is not what was written"));
+        int epoch = number(text, "leaderEpoch");
+        int leaderId = number(text, "leaderId");
+        int votedId = number(text, "votedId");
+        if (epoch < logEpoch && isAlone) {
+            return new ElectionState(logEpoch, OptionalInt.empty(), Optional.empty());
+        }
+        if (epoch < logEpoch) {
+            throw new DamagedMetadataException(
+                    file, "it knows epoch %s, but the log has records of epoch %s".formatted(epoch, logEpoch));
+        }
+        return new ElectionState(
+                epoch,
+                leaderId == NO_NODE ? OptionalInt.empty() : OptionalInt.of(leaderId),
+                votedId == NO_NODE ? Optional.empty() : Optional.of(new ReplicaKey(votedId, votedDirectory(text))));
+    }
+
+    private int number(String text, String field) {
+        Matcher matcher =
+                Pattern.compile("\"%s\"\\s*:\\s*(-?\\d{1,10})".formatted(field)).matcher(text);
+        if (!matcher.find()) {
+            throw new DamagedMetadataException(file, "%s is missing".formatted(field));
+        }
+        return Integer.parseInt(matcher.group(1));
+    }
+
+    private static Uuid votedDirectory(String text) {
+        Matcher matcher =
+                Pattern.compile("\"votedDirectoryId\"\\s*:\\s*\"([^\"]+)\"").matcher(text);
+        return matcher.find() ? Uuid.parse(matcher.group(1)) : Uuid.ZERO;
+    }
+
+    /// Returns when it is durable. Blocking.
+    void write(ElectionState election) {
+        int votedId = election.votedFor().map(ReplicaKey::id).orElse(NO_NODE);
+        Uuid votedDirectory = election.votedFor().map(ReplicaKey::directoryId).orElse(Uuid.ZERO);
+        String text = "{\"leaderId\":" + election.leaderId().orElse(NO_NODE)
+                + ",\"leaderEpoch\":" + election.epoch()
+                + ",\"votedId\":" + votedId
+                + ",\"votedDirectoryId\":\"" + votedDirectory
+                + "\",\"data_version\":1}";
+        disk.replace(file, TextChecksum.of(text));
+    }
+}

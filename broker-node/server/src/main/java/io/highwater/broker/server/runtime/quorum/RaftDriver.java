@@ -1,0 +1,250 @@
+package io.highwater.broker.server.runtime.quorum;
+
+import io.highwater.broker.core.raft.ElectionState;
+import io.highwater.broker.core.raft.Raft;
+import io.highwater.broker.core.raft.RaftEffect;
+import io.highwater.broker.core.raft.RaftEvent;
+import io.highwater.broker.core.raft.Standing;
+import io.highwater.broker.log.store.DiskFullException;
+import io.highwater.broker.protocol.wire.BufferRecords;
+import io.highwater.broker.server.runtime.shard.Background;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Feeds [Raft] one event after the other, and has the effects of each carried out in their order. While a vote is on
+/// its way to the disk, everything else waits; records are forced to the disk beside it.
+///
+/// Thread-safety: none; owned by the controller's shard.
+final class RaftDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftDriver.class);
+
+    private final Raft raft;
+    private final QuorumStateStore state;
+    private final Shard shard;
+    private final Background background;
+    private final Consumer<RaftEffect> effectsElsewhere;
+    private final Consumer<Throwable> onFailure;
+    private final MetadataFlush flush;
+    private final DiskRoom room;
+    private final ArrayDeque<Arrival> arrivals = new ArrayDeque<>();
+    private final ArrayDeque<RaftEffect> effects = new ArrayDeque<>();
+    private Shard.@Nullable Timer timer;
+    private long timerAtMs = Long.MAX_VALUE;
+    private boolean isWorking;
+    private boolean hasResigned;
+    private boolean hasEnded;
+    private volatile Standing standing = Standing.NO_QUORUM;
+    private Optional<CompletableFuture<Void>> stopping = Optional.empty();
+
+    /// An event, and what holds the bytes that it brought.
+    private record Arrival(RaftEvent event, ByteBuf bytes) {}
+
+    /// @param state            where votes are written
+    /// @param effectsElsewhere carries out all effects but [RaftEffect.Persist] and [RaftEffect.Flush]
+    /// @param onFailure        hears why this replica takes no part any more
+    RaftDriver(
+            Raft raft,
+            QuorumStateStore state,
+            MetadataLog log,
+            Shard shard,
+            Background background,
+            Consumer<RaftEffect> effectsElsewhere,
+            Consumer<Throwable> onFailure) {
+        this.raft = raft;
+        this.state = state;
+        this.shard = shard;
+        this.background = background;
+        this.effectsElsewhere = effectsElsewhere;
+        this.onFailure = onFailure;
+        this.flush = new MetadataFlush(log, shard, background, new Flushes());
+        this.room = new DiskRoom(shard, LOG);
+    }
+
+    void start() {
+        isWorking = true;
+        try {
+            effects.addAll(raft.start(shard.monotonicMs()));
+        } catch (RuntimeException e) {
+            // A replica that leads alone begins by writing so, and a full disk has no room for it.
+            fail(e);
+            return;
+        }
+        goOn();
+    }
+
+    void offer(RaftEvent event) {
+        offer(event, BufferRecords.EMPTY.buffer());
+    }
+
+    /// @param bytes that the event refers to; held until it has been dealt with
+    void offer(RaftEvent event, ByteBuf bytes) {
+        if (hasEnded) {
+            return;
+        }
+        bytes.retain();
+        arrivals.addLast(new Arrival(event, bytes));
+        if (!isWorking) {
+            isWorking = true;
+            goOn();
+        }
+    }
+
+    /// Works until nothing is left, or until the disk has to be waited for.
+    private void goOn() {
+        try {
+            while (!effects.isEmpty() || !arrivals.isEmpty()) {
+                RaftEffect effect = effects.pollFirst();
+                if (effect == null) {
+                    take(arrivals.removeFirst());
+                } else if (effect instanceof RaftEffect.Persist(ElectionState election)) {
+                    if (!(effects.peekFirst() instanceof RaftEffect.Persist)) {
+                        persist(election);
+                        return;
+                    }
+                } else if (effect instanceof RaftEffect.Flush) {
+                    flush.want();
+                } else {
+                    effectsElsewhere.accept(effect);
+                }
+            }
+            isWorking = false;
+            room.found();
+            if (!hasEnded) {
+                requestTick();
+                flush.begin();
+            }
+            endWhenIdle();
+        } catch (DiskFullException e) {
+            room.await(e, this::goOn);
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void take(Arrival arrival) {
+        try {
+            effects.addAll(raft.on(arrival.event(), shard.monotonicMs()));
+            standing = raft.standing();
+        } finally {
+            arrival.bytes().release();
+        }
+    }
+
+    private void persist(ElectionState election) {
+        background
+                .flush(shard, () -> {
+                    state.write(election);
+                    return election;
+                })
+                .whenComplete((_, error) -> {
+                    if (error == null) {
+                        goOn();
+                    } else if (error instanceof DiskFullException full) {
+                        room.await(full, () -> persist(election));
+                    } else {
+                        fail(error);
+                    }
+                });
+    }
+
+    private void requestTick() {
+        long dueMs = raft.nextDeadlineMs();
+        if (dueMs == timerAtMs) {
+            return;
+        }
+        cancelTick();
+        timerAtMs = dueMs;
+        if (dueMs != Long.MAX_VALUE) {
+            timer = shard.schedule(dueMs - shard.monotonicMs(), () -> {
+                timerAtMs = Long.MAX_VALUE;
+                offer(new RaftEvent.Tick());
+            });
+        }
+    }
+
+    private void cancelTick() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    /// What becomes of flushes of the metadata log.
+    private final class Flushes implements MetadataFlush.Listener {
+        @Override
+        public void flushed(long end) {
+            offer(new RaftEvent.Flushed(end));
+            endWhenIdle();
+        }
+
+        @Override
+        public void failed(Throwable error) {
+            fail(error);
+        }
+
+        @Override
+        public void postponed() {
+            endWhenIdle();
+        }
+    }
+
+    /// After the last event; from any thread.
+    Standing standing() {
+        return standing;
+    }
+
+    // --- the end
+
+    /// Whether this replica takes no part any more.
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /// This replica cannot go on.
+    void fail(Throwable error) {
+        if (!hasEnded) {
+            end();
+            onFailure.accept(error);
+        }
+        endWhenIdle();
+    }
+
+    /// Ends taking part once the disk has what it was given. A leader resigns first, so that the others need not find
+    /// out.
+    CompletionStage<Void> stop() {
+        var stopped = new CompletableFuture<Void>();
+        stopping = Optional.of(stopped);
+        endWhenIdle();
+        return stopped;
+    }
+
+    private void endWhenIdle() {
+        if (stopping.isEmpty() || flush.isUnderWay()) {
+            return;
+        }
+        if (hasEnded) {
+            stopping.get().complete(null);
+        } else if (!isWorking && !hasResigned) {
+            hasResigned = true;
+            offer(new RaftEvent.Resign());
+        } else if (!isWorking) {
+            end();
+            stopping.get().complete(null);
+        }
+    }
+
+    private void end() {
+        hasEnded = true;
+        standing = Standing.NO_QUORUM;
+        flush.stop();
+        cancelTick();
+    }
+}

@@ -1,0 +1,524 @@
+package io.highwater.broker.server.runtime.storage;
+
+import io.highwater.broker.log.LogConfig;
+import io.highwater.broker.log.LogState;
+import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.directory.ClosedPartition;
+import io.highwater.broker.log.directory.HostedPartition;
+import io.highwater.broker.log.directory.LogDirectory;
+import io.highwater.broker.log.directory.OffsetCheckpointFile;
+import io.highwater.broker.log.directory.UnusableDirectoryException;
+import io.highwater.broker.log.journal.JournalSettings;
+import io.highwater.broker.log.recovery.ClosedLog;
+import io.highwater.broker.log.store.DirectoryFaultException;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What lies in the log directories of the node. Prepares empty directories by itself: there is no separate step to
+/// format them.
+///
+/// A map of this file: opening, logs, moving, what must go, checkpoints, plain facts. [LogDirectories] knows which
+/// directories can be used and whose they are.
+///
+/// All methods block: to be run off the shards. Thread-safety: partitions may be opened and deleted by several threads
+/// at a time.
+public final class LogManager implements AutoCloseable {
+    /// The log of decisions about the cluster.
+    public static final TopicPartition METADATA = new TopicPartition("__cluster_metadata", 0);
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogManager.class);
+    /// Kafka's fixed id of the metadata topic.
+    private static final Uuid METADATA_TOPIC_ID = new Uuid(0, 1);
+
+    private final LogDirectories directories;
+    private final SecureRandom random;
+    /// What was found at the start and has not been opened yet.
+    private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
+    /// Further folders of a name, from other topics: one was made anew while a directory had failed. Only the metadata
+    /// tells which counts.
+    private final List<Namesake> namesakes = new CopyOnWriteArrayList<>();
+
+    private final Placements placements;
+    private final FutureLogs copies;
+    /// What the logs knew when they were closed, for the next start.
+    private final Map<TopicPartition, ClosedPartition> closed = new ConcurrentHashMap<>();
+
+    private volatile boolean hasLostFolders;
+
+    /// A folder to open a log in.
+    private record Folder(LogDirectory directory, Path path, LogState state, long highWatermark) {}
+
+    private record Namesake(LogDirectory directory, HostedPartition hosted) {}
+
+    private LogManager(LogDirectories directories, SecureRandom random) {
+        this.directories = directories;
+        this.random = random;
+        this.placements = new Placements(directories);
+        this.copies = new FutureLogs(directories, placements, hosted -> found.put(hosted.partition(), hosted), random);
+    }
+
+    // --- opening
+
+    /// Locks and reads the directories; gives new ones an identity. A directory that cannot be used is left out.
+    ///
+    /// @param clusterId  the id that the directories must have; empty when any will do
+    /// @param newCluster gives the id for new directories when that is empty; may take its time
+    /// @throws WrongIdentityException when a directory belongs to another cluster or node
+    public static LogManager open(
+            Disk disk,
+            JournalSettings journal,
+            List<Path> logDirs,
+            Path metadataDir,
+            int nodeId,
+            String clusterId,
+            Supplier<String> newCluster,
+            SecureRandom random) {
+        LogDirectories directories =
+                LogDirectories.open(disk, journal, logDirs, metadataDir, nodeId, clusterId, newCluster, random);
+        try {
+            var storage = new LogManager(directories, random);
+            directories.onlineWithMetadata().forEach(storage::lookInto);
+            if (!storage.found.containsKey(METADATA)) {
+                // A node that voted with the log that was here must not vote with an empty one.
+                directories.renewMetadata(random);
+            }
+            return storage;
+        } catch (RuntimeException e) {
+            directories.close();
+            throw e;
+        }
+    }
+
+    private void lookInto(LogDirectory directory) {
+        LogDirectory.Content content;
+        try {
+            content = directory.content();
+        } catch (DirectoryFaultException e) {
+            directories.fail(directory.path(), e);
+            return;
+        }
+        hasLostFolders = hasLostFolders || content.hasLostFolders();
+        content.copies().forEach(copy -> copies.found(copy, directory));
+        content.partitions().forEach(partition -> take(directory, partition));
+    }
+
+    private void take(LogDirectory directory, HostedPartition partition) {
+        HostedPartition other = found.get(partition.partition());
+        if (other != null && isNamesake(directory, partition, other)) {
+            namesakes.add(new Namesake(directory, partition));
+        } else if (other == null || isNewer(directory, partition, other)) {
+            found.put(partition.partition(), partition);
+            placements.put(partition.partition(), directory, partition.topicId());
+        }
+    }
+
+    /// A folder without an id is told from the other only by the mark of a move. Without one, an operator decides.
+    private boolean isNamesake(LogDirectory directory, HostedPartition hosted, HostedPartition other) {
+        TopicPartition partition = hosted.partition();
+        LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
+        return areOtherTopics(hosted.topicId(), other.topicId())
+                || (!hosted.topicId().equals(other.topicId())
+                        && directory.isSuccessor(partition) != elsewhere.isSuccessor(partition));
+    }
+
+    private static boolean areOtherTopics(Uuid one, Uuid other) {
+        return !one.equals(Uuid.ZERO) && !other.equals(Uuid.ZERO) && !one.equals(other);
+    }
+
+    /// A move that ended between its last two steps leaves the partition in both directories: the older one is deleted.
+    private boolean isNewer(LogDirectory directory, HostedPartition hosted, HostedPartition other) {
+        TopicPartition partition = hosted.partition();
+        LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
+        boolean isNewer = directory.isSuccessor(partition);
+        if (isNewer == elsewhere.isSuccessor(partition)) {
+            throw new UnusableDirectoryException(
+                    hosted.path(),
+                    "the same partition lies in %s as well; take the older one of both away".formatted(other.path()));
+        }
+        (isNewer ? elsewhere : directory).delete(partition, random).run();
+        return isNewer;
+    }
+
+    // --- logs
+
+    /// Where the metadata log was found.
+    public Optional<Path> metadataFolder() {
+        return Optional.ofNullable(found.get(METADATA)).map(HostedPartition::path);
+    }
+
+    /// From now on the logs change: until the next clean stop, a start has to check them.
+    public void begin() {
+        directories.begin();
+    }
+
+    /// Opens the metadata log, which is always flushed before any request is answered.
+    public PartitionLog openMetadataLog(long nowMs) {
+        LogDirectory directory = directories.metadata();
+        HostedPartition hosted = found.remove(METADATA);
+        placements.put(METADATA, directory, METADATA_TOPIC_ID);
+        Path path = hosted == null ? directory.create(METADATA, METADATA_TOPIC_ID) : hosted.path();
+        if (hosted == null) {
+            directory.force();
+        }
+        LogConfig config =
+                LogConfig.of(Map.of("cleanup.policy", "compact", "retention.ms", "-1", "flush.mode", "group-commit"));
+        return makeDurable(PartitionLog.open(
+                directory.disk(),
+                path,
+                METADATA,
+                config,
+                hosted == null ? LogState.NEW : hosted.state(),
+                nowMs,
+                RecoveryReport::tell));
+    }
+
+    /// The metadata log, which must not be open, is of no use: the next one begins empty, and the directory gets
+    /// another id, because it has forgotten what it has voted for.
+    public void setMetadataAside(String reason) {
+        setAside(METADATA, reason);
+        placements.forceNames();
+        directories.renewMetadata(random);
+    }
+
+    /// A log that was opened.
+    ///
+    /// @param highWatermark last known, 0 when it is not known
+    public record Opened(PartitionLog log, long highWatermark) {}
+
+    /// Opens the log of a partition, where it was found or in the directory with the fewest partitions. A new folder
+    /// is durable after the next [#forceNames], and what recovery found after the first flush.
+    ///
+    /// @param isNew whether the partition was created just now: then it cannot lie in a directory that failed
+    /// @throws DirectoryOfflineException when the partition must be in a failed directory
+    public Opened openLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs, boolean isNew) {
+        Folder folder = place(partition, topicId, isNew);
+        PartitionLog log = PartitionLog.open(
+                folder.directory().disk(),
+                folder.path(),
+                partition,
+                config,
+                folder.state(),
+                nowMs,
+                RecoveryReport::tell);
+        found.remove(partition);
+        return new Opened(log, folder.highWatermark());
+    }
+
+    private static PartitionLog makeDurable(PartitionLog log) {
+        if (log.recoveryPoint() < log.nextOffset()) {
+            try {
+                log.prepareFlush().ifPresent(task -> {
+                    task.run();
+                    log.flushed(task);
+                });
+            } catch (DirectoryFaultException e) {
+                log.abandon();
+                throw e;
+            }
+        }
+        return log;
+    }
+
+    private Folder place(TopicPartition partition, Uuid topicId, boolean isNew) {
+        synchronized (placements) {
+            setOlderTopicsAside(partition, topicId);
+            HostedPartition hosted = found.get(partition);
+            Optional<LogDirectory> known = placements.of(partition).map(Placements.Placement::directory);
+            boolean isLost = known.isEmpty()
+                    ? !directories.failed().isEmpty() && (!isNew || directories.hasFailedSuccessor(partition))
+                    : directories.isFailed(known.get().path());
+            if (isLost) {
+                throw new DirectoryOfflineException(
+                        partition, directories.failed().keySet());
+            }
+            LogDirectory directory = known.orElseGet(() -> placements.choose(partition));
+            if (known.isEmpty()) {
+                // Before it is placed: deleting its topic must not take the other's folder.
+                directory.requireOwnFolder(partition);
+            }
+            placements.put(partition, directory, topicId);
+            return hosted == null
+                    ? create(partition, topicId, directory, isNew)
+                    : new Folder(directory, hosted.path(), hosted.state(), hosted.highWatermark());
+        }
+    }
+
+    private void setOlderTopicsAside(TopicPartition partition, Uuid topicId) {
+        String reason = "it belongs to an older topic of the same name";
+        HostedPartition hosted = found.get(partition);
+        if (hosted != null && areOtherTopics(hosted.topicId(), topicId)) {
+            setAside(partition, reason);
+        }
+        for (Namesake namesake : namesakesOf(partition)) {
+            if (counts(namesake, topicId)) {
+                setAside(partition, reason);
+                take(namesake.directory(), namesake.hosted());
+            } else {
+                setAside(namesake.directory(), partition, reason);
+            }
+            namesakes.remove(namesake);
+        }
+    }
+
+    /// Two folders can both be of the topic, because a power loss can tear the file with the id.
+    private boolean counts(Namesake namesake, Uuid topicId) {
+        TopicPartition partition = namesake.hosted().partition();
+        return !areOtherTopics(namesake.hosted().topicId(), topicId)
+                && (placements.of(partition).isEmpty() || namesake.directory().isSuccessor(partition));
+    }
+
+    private Stream<HostedPartition> namesakesIn(LogDirectory directory) {
+        return namesakes.stream()
+                .filter(namesake -> namesake.directory().equals(directory))
+                .map(Namesake::hosted);
+    }
+
+    private List<Namesake> namesakesOf(TopicPartition partition) {
+        return namesakes.stream()
+                .filter(namesake -> namesake.hosted().partition().equals(partition))
+                .toList();
+    }
+
+    private Folder create(TopicPartition partition, Uuid topicId, LogDirectory directory, boolean isNew) {
+        if (!isNew) {
+            LOG.atWarn()
+                    .addKeyValue("partition", partition)
+                    .addKeyValue("directory", directory.path())
+                    .log("begins empty, because no folder was found for it; if it had one, that was deleted or its"
+                            + " disk replaced");
+        }
+        // A failed directory may still have an earlier log of this name: the next start must know which one counts.
+        Path path = directories.failed().isEmpty()
+                ? directory.create(partition, topicId)
+                : directory.adopt(partition, directory.createCopy(partition, topicId, random));
+        placements.renamed(directory);
+        return new Folder(directory, path, LogState.NEW, 0);
+    }
+
+    /// Makes durable which partitions there are, for all that were created and deleted before.
+    public void forceNames() {
+        placements.forceNames();
+    }
+
+    /// A partition that is to come shall lie there.
+    public void prefer(TopicPartition partition, Path path) {
+        placements.prefer(partition, path);
+    }
+
+    /// The logs that grow in other directories than their partition's.
+    public FutureLogs copies() {
+        return copies;
+    }
+
+    /// The log of a partition was closed well and will be opened again.
+    public void closed(Uuid topicId, PartitionLog log, long highWatermark) {
+        found.put(log.partition(), FutureLogs.hosted(topicId, log, log.directory(), highWatermark));
+    }
+
+    /// The log of a partition was given up without a fault of its disk, and will be opened again.
+    public void abandoned(Uuid topicId, PartitionLog log, long highWatermark) {
+        var state = new LogState(log.logStartOffset(), log.recoveryPoint(), false);
+        found.put(
+                log.partition(), new HostedPartition(log.partition(), log.directory(), topicId, state, highWatermark));
+    }
+
+    // --- what must go
+
+    /// Takes the folder of a partition out; its log has been given up.
+    ///
+    /// @return what is to be deleted
+    public Runnable delete(TopicPartition partition) {
+        synchronized (placements) {
+            found.remove(partition);
+            Optional<LogDirectory> directory = placements
+                    .remove(partition)
+                    .map(Placements.Placement::directory)
+                    .filter(left -> !directories.isFailed(left.path()));
+            directory.ifPresent(placements::renamed);
+            return directory.map(left -> left.delete(partition, random)).orElse(() -> {});
+        }
+    }
+
+    /// Renames what no topic wants: a human may want it. Afterwards its name is free.
+    ///
+    /// @param isWanted whether a partition of this name belongs to a topic
+    public void setStraysAside(Predicate<TopicPartition> isWanted) {
+        synchronized (placements) {
+            for (TopicPartition partition : List.copyOf(found.keySet())) {
+                if (!isWanted.test(partition)) {
+                    try {
+                        setAside(partition, "it belongs to no topic");
+                        for (Namesake namesake : namesakesOf(partition)) {
+                            setAside(namesake.directory(), partition, "it belongs to no topic");
+                            namesakes.remove(namesake);
+                        }
+                    } catch (DirectoryFaultException e) {
+                        LOG.atError()
+                                .addKeyValue("partition", partition)
+                                .setCause(e)
+                                .log("belongs to no topic and could not be renamed");
+                    }
+                }
+            }
+            placements.forceNames();
+            copies.deleteLost();
+        }
+    }
+
+    private void setAside(TopicPartition partition, String reason) {
+        found.remove(partition);
+        placements
+                .remove(partition)
+                .map(Placements.Placement::directory)
+                .ifPresent(directory -> setAside(directory, partition, reason));
+    }
+
+    private void setAside(LogDirectory directory, TopicPartition partition, String reason) {
+        placements.renamed(directory);
+        Path target = directory.setAside(partition, random);
+        LOG.atWarn()
+                .addKeyValue("partition", partition)
+                .addKeyValue("file", target)
+                .log("a folder was set aside: {}; delete it if its data is not needed", reason);
+    }
+
+    /// Where is noted up to which offset the logs of a partition's directory are compacted.
+    public Optional<OffsetCheckpointFile> cleanedOffsets(TopicPartition partition) {
+        return placements.of(partition).map(placement -> placement.directory().cleanedOffsets());
+    }
+
+    // --- checkpoints
+
+    /// Where the logs are, for the next start.
+    ///
+    /// @param topicId       tells the partition from a later one of the same name
+    /// @param recoveryPoint everything before was flushed
+    public record Position(
+            TopicPartition partition, Uuid topicId, long recoveryPoint, long logStartOffset, long highWatermark) {}
+
+    /// Writes the checkpoints of all directories. Partitions that were deleted since are left out: the files know
+    /// names only, and another topic may have the name now. What could not be opened keeps what was known of it.
+    public void checkpoint(List<Position> positions) {
+        synchronized (placements) {
+            directories.onlineWithMetadata().forEach(directory -> write(checkpoints(directory, positions), directory));
+        }
+    }
+
+    private Checkpoints checkpoints(LogDirectory directory, List<Position> positions) {
+        var file = new Checkpoints();
+        Stream.concat(
+                        found.values().stream().filter(hosted -> placements.isIn(directory, hosted.partition())),
+                        namesakesIn(directory))
+                .forEach(hosted -> file.put(
+                        hosted.partition(),
+                        hosted.state().recoveryPoint(),
+                        hosted.state().logStartOffset(),
+                        hosted.highWatermark()));
+        for (Position position : positions) {
+            var here = new Placements.Placement(directory, position.topicId());
+            if (placements.of(position.partition()).filter(here::equals).isPresent()) {
+                file.put(
+                        position.partition(),
+                        position.recoveryPoint(),
+                        position.logStartOffset(),
+                        position.highWatermark());
+            }
+        }
+        return file;
+    }
+
+    private void write(Checkpoints file, LogDirectory directory) {
+        try {
+            file.write(directory);
+        } catch (DirectoryFaultException e) {
+            if (!directories.fail(directory.path(), e)) {
+                LOG.atWarn()
+                        .addKeyValue("directory", directory.path())
+                        .addKeyValue("error", e.getMessage())
+                        .log("checkpoints could not be written; a start after a crash would have more to check");
+            }
+        }
+    }
+
+    /// A log was closed in good order.
+    public void noteClosed(TopicPartition partition, Uuid topicId, ClosedLog log) {
+        closed.put(partition, new ClosedPartition(partition, topicId, log));
+    }
+
+    /// All logs are closed and all checkpoints written.
+    ///
+    /// @param unclean partitions whose log is not known to be whole: their directories must be checked
+    public void markCleanShutdown(long brokerEpoch, Collection<TopicPartition> unclean) {
+        var unchecked = new ArrayList<>(unclean);
+        // What was never opened was not recovered from an earlier crash either.
+        found.values().stream()
+                .filter(hosted -> !hosted.state().cleanShutdown())
+                .forEach(hosted -> unchecked.add(hosted.partition()));
+        for (LogDirectory directory : directories.onlineWithMetadata()) {
+            if (unchecked.stream().noneMatch(partition -> placements.isIn(directory, partition))
+                    && namesakesIn(directory).findAny().isEmpty()) {
+                directory.markCleanShutdown(
+                        brokerEpoch,
+                        closed.values().stream()
+                                .filter(log -> placements.isIn(directory, log.partition()))
+                                .toList());
+            } else {
+                directory.forgetRunning();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        directories.close();
+    }
+
+    // --- failing
+
+    /// The disk under a partition failed, and with it all of its directory. Unknown partitions are ignored.
+    public void fail(TopicPartition partition, Throwable cause) {
+        placements
+                .of(partition)
+                .ifPresent(placement -> directories.fail(placement.directory().path(), cause));
+    }
+
+    // --- plain facts
+
+    /// The directories that all of this lies in.
+    public LogDirectories directories() {
+        return directories;
+    }
+
+    /// As [LogDirectories#formerBrokerEpoch], but also -1 when the folder of a partition is gone.
+    public long formerBrokerEpoch() {
+        return hasLostFolders ? -1 : directories.formerBrokerEpoch();
+    }
+
+    /// The directory of a partition.
+    public Optional<Path> pathOf(TopicPartition partition) {
+        return placements.of(partition).map(placement -> placement.directory().path());
+    }
+
+    /// The partitions that lie here, open or not, without the metadata log.
+    public Set<TopicPartition> partitions() {
+        Set<TopicPartition> all = placements.partitions();
+        all.remove(METADATA);
+        return all;
+    }
+}

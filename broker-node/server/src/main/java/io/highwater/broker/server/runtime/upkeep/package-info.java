@@ -1,6 +1,0 @@
-/// What has to be done to logs from time to time: retention, compaction, checkpoints, and the
-/// search for damage and its repair.
-@NullMarked
-package io.highwater.broker.server.runtime.upkeep;
-
-import org.jspecify.annotations.NullMarked;

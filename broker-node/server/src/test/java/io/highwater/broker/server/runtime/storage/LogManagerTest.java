@@ -1,0 +1,138 @@
+package io.highwater.broker.server.runtime.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.highwater.broker.log.LogConfig;
+import io.highwater.broker.log.journal.JournalSettings;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.ForwardingDisk;
+import io.highwater.broker.log.store.SystemDisk;
+import io.highwater.broker.protocol.TopicPartition;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.server.TroubledDisk;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The start after one of three log directories has failed.
+class LogManagerTest {
+    private static final TopicPartition ID = new TopicPartition("orders", 0);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aPartitionThatWasCreatedAgainElsewhereReplacesTheOneInTheFailedDirectory() {
+        try (LogManager storage = open(new SystemDisk())) {
+            create(storage, 1);
+            lose(storage);
+            create(storage, 2);
+        }
+
+        try (LogManager storage = open(new SystemDisk())) {
+            create(storage, 2);
+
+            assertThat(storage.pathOf(ID)).contains(folder.resolve("two"));
+            assertThat(folder.resolve("one").resolve(ID.toString())).doesNotExist();
+        }
+    }
+
+    @Test
+    void aPartitionIsNotCreatedWhereTheNextStartCouldNotTellWhichOneCounts() {
+        try (LogManager storage = open(new SystemDisk())) {
+            create(storage, 1);
+            lose(storage);
+            create(storage, 2);
+            lose(storage);
+
+            assertThatThrownBy(() -> create(storage, 3)).isInstanceOf(DirectoryOfflineException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, one, two", "2, false, two, one", "1, true, one, two", "2, true, two, one"})
+    void ofTwoFoldersOfANameTheOneOfTheLivingTopicCounts(long living, boolean isIdTorn, String kept, String stray) {
+        try (LogManager storage = open(new SystemDisk())) {
+            storage.directories()
+                    .online(folder.resolve("one"))
+                    .orElseThrow()
+                    .create(ID, isIdTorn ? Uuid.ZERO : new Uuid(7, 1));
+            var marked = storage.directories().online(folder.resolve("two")).orElseThrow();
+            marked.adopt(ID, marked.createCopy(ID, new Uuid(7, 2), new SecureRandom()));
+        }
+
+        try (LogManager storage = open(new SystemDisk())) {
+            create(storage, living);
+
+            assertThat(storage.pathOf(ID)).contains(folder.resolve(kept));
+            assertThat(folder.resolve(stray).resolve(ID.toString())).doesNotExist();
+        }
+    }
+
+    @Test
+    void aDirectoryThatFailsToCloseLeavesNoLock() {
+        open(new ForwardingDisk(new SystemDisk()) {
+                    @Override
+                    public void delete(Path path) {
+                        if (path.endsWith("one/.lock")) {
+                            throw TroubledDisk.ioError(path);
+                        }
+                        super.delete(path);
+                    }
+                })
+                .close();
+
+        try (LogManager storage = open(new SystemDisk())) {
+            assertThat(storage.directories().failed()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDiskThatIgnoresCaseDoesNotGiveOneFolderToTwoTopics() {
+        var twin = new TopicPartition("Orders", 0);
+        var disk = new ForwardingDisk(new SystemDisk()) {
+            @Override
+            public boolean exists(Path path) {
+                return super.exists(path.endsWith(twin.toString()) ? path.resolveSibling(ID.toString()) : path);
+            }
+        };
+        try (LogManager storage = open(disk)) {
+            create(storage, 1);
+            storage.prefer(twin, storage.pathOf(ID).orElseThrow());
+
+            assertThatThrownBy(() -> storage.openLog(twin, new Uuid(7, 2), LogConfig.defaults(), 0, true))
+                    .hasMessageContaining("ignores case");
+            assertThat(storage.pathOf(twin)).isEmpty();
+        }
+    }
+
+    private LogManager open(Disk disk) {
+        List<Path> directories = List.of(folder.resolve("one"), folder.resolve("two"), folder.resolve("three"));
+        return LogManager.open(
+                disk,
+                JournalSettings.OFF,
+                directories,
+                folder.resolve("metadata"),
+                1,
+                "",
+                () -> "cluster",
+                new SecureRandom());
+    }
+
+    private static void create(LogManager storage, long topicId) {
+        storage.openLog(ID, new Uuid(7, topicId), LogConfig.defaults(), 0, true)
+                .log()
+                .close();
+    }
+
+    /// Its directory fails, and then its topic is deleted.
+    private void lose(LogManager storage) {
+        storage.fail(ID, TroubledDisk.ioError(folder));
+        storage.delete(ID).run();
+    }
+}
