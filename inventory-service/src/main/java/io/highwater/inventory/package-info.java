@@ -1,4 +1,4 @@
-/// The inventory service: sets stock aside for orders, gives it back, and lets it go when an order is shipped.
+/// The inventory service: reserves, releases, ships and restocks the items of orders.
 @NullMarked
 package io.highwater.inventory;
 

@@ -100,7 +100,7 @@ final class Customer {
                 .single());
     }
 
-    /// A column of the stand-in's messages, once for each copy.
+    /// A column of the fake provider's messages, once for each copy.
     List<String> received(String column) {
         return sql("SELECT m." + column
                         + " FROM stand_in_message m JOIN delivery d ON d.id = m.delivery_id, generate_series(1, copies) WHERE user_id = :user")

@@ -1,4 +1,4 @@
-/// The order service: takes orders over REST, tells the world about them, and carries out what the saga decides.
+/// The order service: takes orders over REST, publishes their events, and executes the commands of sagas.
 @NullMarked
 package io.highwater.order;
 

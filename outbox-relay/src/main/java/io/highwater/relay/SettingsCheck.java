@@ -27,7 +27,7 @@ class SettingsCheck implements InitializingBean {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsCheck.class);
     private static final ConfigurationPropertyName RELAY = SourceVariables.SOURCES.getParent();
 
-    /// The guarantees depend on these; see `run/Outlet`.
+    /// The guarantees depend on these; see `run/KafkaSink`.
     private static final Set<String> FIXED = Set.of(
             "bootstrap.servers",
             "client.id",

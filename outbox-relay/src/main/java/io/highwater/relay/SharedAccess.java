@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/// How to get into the cluster, `highwater.kafka.*`, the same for the relay as for the services. What
-/// the relay's own `highwater.relay.producer.*` says wins.
+/// Applies `highwater.kafka.*`, the login settings of the services, to the relay's clients. What the relay's own
+/// `highwater.relay.producer.*` says wins.
 public final class SharedAccess implements EnvironmentPostProcessor {
     private static final String PREFIX = "highwater.kafka";
 

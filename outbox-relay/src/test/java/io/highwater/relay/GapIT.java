@@ -156,7 +156,7 @@ class GapIT {
         assertAllArriveOnce();
     }
 
-    /// Its id is older than those of the rows that were sent, so the heal reads them too, and must leave them out.
+    /// Its id is older than those of the rows that were sent, so the backfill reads them too, and must leave them out.
     @Test
     void anOpenTransactionThatHoldsUpAHealIsNamedAndItsRowsAreSent() throws SQLException {
         try (var open = database.connect()) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Names that need quoting, in the snapshot, the stream and a heal.
+/// Names that need quoting, in the snapshot, the stream and a backfill.
 @Tag("full")
 class NamesIT {
     @AutoClose

@@ -1,4 +1,4 @@
-/// The payment service: holds an order's amount against the customer's credit, takes it, or lets it go.
+/// The payment service: authorizes an order's amount against the customer's credit, and captures, voids or refunds it.
 @NullMarked
 package io.highwater.payment;
 

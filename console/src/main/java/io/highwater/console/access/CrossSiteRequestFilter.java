@@ -16,8 +16,8 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Keeps other sites out. It replaces the services' filter of this name: a browser sends the console's cookie by
-/// itself, so the [BrowserRules] apply with tokens too.
+/// Refuses the requests of other sites. It replaces the services' filter of this name: a browser sends the console's
+/// cookie by itself, so the [BrowserRules] apply with tokens too.
 ///
 /// It stands before Spring Security, which a platform without tokens leaves out.
 @Component

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// The service order-insights.
+/// The REST client of order-insights.
 public interface InsightsClient {
     /// @param minutes     those of the last hour in which something happened
     /// @param bestSellers of the last hour

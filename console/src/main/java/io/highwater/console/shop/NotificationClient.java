@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// The notification service.
+/// The REST client of the notification service.
 @Component
 public final class NotificationClient {
     private final Api api;

@@ -11,7 +11,7 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// The order service.
+/// The REST client of the order service.
 @HttpExchange("/orders")
 public interface OrderClient {
     /// Newest first.

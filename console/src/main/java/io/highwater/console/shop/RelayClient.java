@@ -14,7 +14,7 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// The outbox relay.
+/// The REST client of the outbox relay.
 @HttpExchange(url = "/actuator", accept = "application/json")
 public interface RelayClient {
     /// By name.

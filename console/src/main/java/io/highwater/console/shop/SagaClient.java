@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The saga orchestrator.
+/// The REST client of the saga orchestrator.
 @Component
 public final class SagaClient {
     private static final int MOST = 10;

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.hibernate.annotations.Fetch;
 import org.hibernate.annotations.FetchMode;
 
-/// What was set aside for an order, or that nothing was.
+/// The stock that is reserved for an order, or the fact that none is.
 @Entity
 public class Reservation extends Aggregate<UUID> {
     /// ```

@@ -10,7 +10,7 @@ import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// The reservations of all orders, by their sagas.
+/// Stores and finds reservations, by saga or by order.
 public interface ReservationRepository extends Repository<Reservation, UUID> {
     Reservation save(Reservation reservation);
 

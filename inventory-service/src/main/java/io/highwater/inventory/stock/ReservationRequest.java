@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Pieces wanted of each item. Sorted by item, so that all transactions lock items in the same order.
+/// The requested quantity of each item. Sorted by item, so that all transactions lock items in the same order.
 public record ReservationRequest(Map<String, Integer> quantities) {
     public ReservationRequest {
         if (quantities.isEmpty()) {

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use cases of an order's sagas: set stock aside, give it back, let it go, take it back.
+/// Reserves, releases, ships and restocks the items of orders, as a saga participant.
 @Component
 public class ReservationService {
     // The names of the steps in `saga_step`.
@@ -73,7 +73,7 @@ public class ReservationService {
         stocks.findForUpdate(skus);
     }
 
-    /// All of the demand, or nothing; nothing either when it was released before it arrived.
+    /// Reserves all of the request, or nothing; nothing either when it was released before it arrived.
     @Transactional
     public void reserve(UUID sagaId, UUID orderId, ReservationRequest request) {
         steps.executeOnce(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, request));
@@ -173,7 +173,7 @@ public class ReservationService {
                                 .formatted(orderId, expiry.keep().toDays())));
         switch (reservation.state()) {
             case SHIPPED -> restockItems(reservation);
-            // Commands and events travel on different topics: the news that it was shipped is still under way.
+            // Commands and events travel on different topics: the event that it was shipped is still under way.
             case RESERVED -> {
                 shipItems(reservation);
                 restockItems(reservation);

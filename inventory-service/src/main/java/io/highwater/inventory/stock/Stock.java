@@ -69,7 +69,7 @@ public class Stock extends Aggregate<String> {
         reserved -= quantity;
     }
 
-    /// Lets reserved pieces go.
+    /// Removes reserved pieces from the stock.
     void ship(int quantity) {
         onHand -= quantity;
         reserved -= quantity;
@@ -106,7 +106,7 @@ public class Stock extends Aggregate<String> {
         shipped += shippedBy;
     }
 
-    /// Announces it as it is now.
+    /// The event with its current numbers.
     OutboxMessage changed() {
         return OutboxMessage.of(Topics.INVENTORY_EVENTS, sku, new StockChanged(sku, onHand, reserved));
     }

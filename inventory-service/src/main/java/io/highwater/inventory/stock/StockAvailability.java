@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The items an order names, as they lie there. Decides whether there is enough: of all, or nothing is set aside.
+/// The available stock of the items that an order names. Decides whether there is enough: of all, or nothing is set
+/// aside.
 public final class StockAvailability {
     private final Map<String, Stock> items;
 
@@ -14,7 +15,7 @@ public final class StockAvailability {
         this.items = items.stream().collect(Collectors.toUnmodifiableMap(Stock::sku, Function.identity()));
     }
 
-    /// The first item there is too little of; empty when the demand can be met.
+    /// The first item there is too little of; empty when the request can be met.
     public Optional<Shortage> shortageFor(ReservationRequest request) {
         return request.quantities().entrySet().stream()
                 .map(wanted -> new Shortage(wanted.getKey(), wanted.getValue(), available(wanted.getKey())))

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: the stock in the warehouse was counted.
+/// Sets the stock of an item to a counted quantity.
 @Component
 public class StockCountService {
     private final StockRepository stocks;

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use cases of a reconciliation: books what was decided before a restore. No reply is sent. Each returns whether it
-/// has changed something.
+/// Applies the reservations and counts that a restore has lost. No reply is sent. Each returns whether it has changed
+/// something.
 @Component
 public class StockRepairService {
     private final StockRepository stocks;

@@ -11,7 +11,7 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// The stock of all items.
+/// Stores and finds the stock of items.
 public interface StockRepository extends Repository<Stock, String> {
     Optional<Stock> findById(String sku);
 

@@ -1,6 +1,6 @@
-/// Stock and reservations: the rules ([io.highwater.inventory.stock.StockAvailability]), the use cases
-/// ([io.highwater.inventory.stock.ReservationService], [io.highwater.inventory.stock.StockCountService]) and the ports
-/// they need.
+/// Stock and reservations: the rules ([io.highwater.inventory.stock.StockAvailability]), the services
+/// ([io.highwater.inventory.stock.ReservationService], [io.highwater.inventory.stock.StockCountService]) and the
+/// repositories they need.
 @NullMarked
 package io.highwater.inventory.stock;
 

@@ -12,8 +12,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// How far a group is behind. Offsets alone do not tell when it has caught up: the end of a partition may be markers of
-/// transactions and aborted records, which Kafka Streams and Connect do not always commit.
+/// Measures the lag of a consumer group. Offsets alone do not tell when it has caught up: the end of a partition may be
+/// markers of transactions and aborted records, which Kafka Streams and Connect do not always commit.
 ///
 /// Not thread-safe.
 public final class Backlog implements AutoCloseable {

@@ -6,7 +6,8 @@ import org.slf4j.MDC;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// For what must be true when it is said: log lines and counters of work that a rollback would undo.
+/// Runs a callback after the current transaction commits, such as a log line or a counter that a rollback would make
+/// untrue.
 public final class AfterCommit {
     private AfterCommit() {}
 

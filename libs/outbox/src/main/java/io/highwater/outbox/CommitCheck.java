@@ -6,8 +6,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// For transactions that run an application's code. A statement that fails aborts its transaction, even if the code
-/// catches the exception. PostgreSQL then answers `COMMIT` with a rollback, and the driver reports success.
+/// Checks before the commit that a transaction which has run an application's code can still commit. A statement that
+/// fails aborts its transaction, even if the code catches the exception. PostgreSQL then answers `COMMIT` with a
+/// rollback, and the driver reports success.
 ///
 /// Thread-safety: any thread.
 public final class CommitCheck {

@@ -3,7 +3,7 @@ package io.highwater.outbox;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Foreign text in a log message. The application's log pattern may print it as it is.
+/// Makes foreign text safe for a log message. The application's log pattern may print it as it is.
 public final class LogText {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 

@@ -1,6 +1,6 @@
 package io.highwater.notification.channel;
 
-/// An address as pages may show it: enough to recognise, too little to use.
+/// Masks an address for display: enough to recognise, too little to use.
 public final class AddressMasker {
     private static final int SHOWN = 4;
 

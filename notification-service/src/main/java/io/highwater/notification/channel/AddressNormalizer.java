@@ -5,7 +5,7 @@ import com.google.i18n.phonenumbers.PhoneNumberUtil;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat;
 import java.util.regex.Pattern;
 
-/// Addresses as people write and copy them.
+/// Normalizes addresses as people write and copy them.
 final class AddressNormalizer {
     /// Space, and invisible marks, such as those for the direction of a text.
     private static final String UNSEEN = "[\\p{Z}\\p{Cf}\\s]";

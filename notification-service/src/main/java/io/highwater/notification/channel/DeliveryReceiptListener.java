@@ -2,7 +2,7 @@ package io.highwater.notification.channel;
 
 import java.util.UUID;
 
-/// Port: hears what became of messages that a provider took.
+/// Takes the delivery receipts of providers: what became of a message that they had accepted.
 public interface DeliveryReceiptListener {
     /// For a report that does not say which attempt it is about.
     int LATEST_ATTEMPT = 0;

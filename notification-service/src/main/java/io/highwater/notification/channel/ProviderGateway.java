@@ -3,7 +3,7 @@ package io.highwater.notification.channel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Port: the way to a channel's provider, guarded so that a slow or broken one does not affect the others.
+/// Calls the provider of a channel, so that a slow or broken one does not affect the others.
 public interface ProviderGateway {
     /// How many calls may be under way right now: 0 while the circuit is open or the rate is used up.
     int capacity(Channel channel);

@@ -1,7 +1,7 @@
 package io.highwater.notification.channel;
 
 import java.util.Set;
-/// Port: what providers inside this process have noted about their calls and recipients.
+/// Stores and erases what providers inside this process have noted about their calls and recipients.
 
 public interface ProviderRecords {
     /// Stores what is new with the current transaction, which is the one that stores the outcomes of these calls. For

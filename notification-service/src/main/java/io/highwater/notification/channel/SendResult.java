@@ -3,7 +3,7 @@ package io.highwater.notification.channel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What came of handing a message to a provider. `cause` is for people and names neither addresses nor credentials.
+/// The result of handing a message to a provider. `cause` is for people and names neither addresses nor credentials.
 ///
 /// Which refusal means what is in one table for each provider; see the README.
 public sealed interface SendResult {

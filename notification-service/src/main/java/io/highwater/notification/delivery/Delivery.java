@@ -61,7 +61,7 @@ public class Delivery extends Aggregate<UUID> {
     @SuppressWarnings("UnusedVariable") // DeliveryRepository.endQuietHours reads the column.
     private int putOffAfter;
 
-    /// Attempts that do not count any more, because an operator sent the delivery on its way again.
+    /// Attempts that do not count any more, because an operator redrove the delivery.
     private int forgiven;
 
     /// Held by the process that attempts it now; null when none does.
@@ -243,7 +243,7 @@ public class Delivery extends Aggregate<UUID> {
 
     // ---- the dead letter worker
 
-    /// Takes the dead letter into the worker's care.
+    /// Hands the dead letter to the worker, which retries it when it is due.
     ///
     /// @return false when it is none any more, and stays as it is
     public boolean scheduleRetry(Instant due) {

@@ -1,4 +1,4 @@
 package io.highwater.notification.delivery;
 
-/// Within this process: the transaction that commits leaves something to send.
+/// An application event: the current transaction has created a delivery.
 public record DeliveryDueEvent() {}

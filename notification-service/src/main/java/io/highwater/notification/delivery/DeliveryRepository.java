@@ -11,7 +11,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The deliveries as stored. What is read for update stays locked until the end of the transaction.
+/// Stores and finds deliveries. What is read for update stays locked until the end of the transaction.
 public interface DeliveryRepository extends Repository<Delivery, UUID> {
     Delivery save(Delivery delivery);
 
@@ -43,7 +43,7 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
 
     /// Due deliveries in this status. Of one user's deliveries on a channel only the oldest that has not ended,
     /// whichever process handles it: so what comes after a dead letter waits until that has arrived or is parked.
-    /// Those that an operator sent on their way again are late anyway: only others of their kind wait for them.
+    /// Those that an operator redrove are late anyway: only others of their kind wait for them.
     /// Passes over what others have leased.
     ///
     /// The SQL function `if_open` leads PostgreSQL to the indexes of what has not ended. `OFFSET 0` keeps it from
@@ -103,7 +103,8 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     int postponeBlocked(String[] channels, Instant dueBefore, Instant now, int limit);
 
-    /// Takes up all that are [DeliveryStatus#DEAD_LETTERED] and were due before `dueBefore`; they are due at `dueAt`.
+    /// Schedules the retry of all that are [DeliveryStatus#DEAD_LETTERED] and were due before `dueBefore`; they are
+    /// due at `dueAt`.
     ///
     /// @return how many
     @Modifying
@@ -142,7 +143,7 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     int deleteEndedBefore(Instant before, int limit);
 
-    /// Deletes the user's deliveries in any status, with their attempts and the stand-in's messages.
+    /// Deletes the user's deliveries in any status, with their attempts and the fake provider's messages.
     ///
     /// @return their addresses
     @Query(nativeQuery = true, value = """

@@ -8,13 +8,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// Settings under `highwater.notification.delivery`.
 ///
 /// @param lease       how long a claim lasts; a channel whose calls may take longer has twice their time limit
-/// @param poll        how often to look for deliveries that no event announces: retries that fell due, expired leases
+/// @param poll        how often to look for deliveries that no event signals: retries that fell due, expired leases
 /// @param hold        how long a delivery rests that the guard did not let through
 /// @param maxAttempts all attempts of one delivery, the first included
 /// @param backoffBase limit of the wait after the first attempt, doubled after each
 /// @param backoffMax  limit of every wait
-/// @param maxRedrives how often an operator may send the same delivery on its way again
-/// @param lostAfter   how long after its time a failed delivery is taken up without its dead letter
+/// @param maxRedrives how often an operator may redrive the same delivery
+/// @param lostAfter   how long after its time a failed delivery is retried without its dead letter
 /// @param keep        how long a delivery that has ended stays stored, dead letters included; 0 is for ever. It must be
 ///                    longer than the inbox remembers an event, or a repeated event would notify again
 @ConfigurationProperties("highwater.notification.delivery")

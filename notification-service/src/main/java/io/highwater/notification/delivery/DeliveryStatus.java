@@ -1,13 +1,13 @@
 package io.highwater.notification.delivery;
 
-/// Where a delivery stands.
+/// The status of a delivery.
 ///
 /// ```
 ///            ┌─ sent ────────────────────────────────────────────► SENT
 /// PENDING ───┼─ permanent ───────────────────────────────────────► UNDELIVERABLE
 ///            ├─ misconfigured ───────────────────────────────────► PARKED
 ///            └─ retryable, unknown ─► DEAD_LETTERED
-///                                          │ taken up, by its dead letter or when that does not come
+///                                          │ scheduled, by its dead letter or when that does not come
 ///            ┌─ sent ─► SENT               ▼
 ///            ├─ permanent ─► UNDELIVERABLE ◄── RETRYING ◄─┐
 ///            └─ misconfigured, last attempt ─► PARKED      └─ retryable, unknown
@@ -18,7 +18,7 @@ package io.highwater.notification.delivery;
 public enum DeliveryStatus {
     /// Waits for its first attempt, or for one in place of an attempt that was cut off.
     PENDING,
-    /// Failed and announced on the dead letter topic.
+    /// Failed and published on the dead letter topic.
     DEAD_LETTERED,
     /// In the hands of the dead letter worker.
     RETRYING,

@@ -14,7 +14,7 @@ import java.util.UUID;
 /// @param type              type of the event that caused it, `OrderShipped.v1`
 /// @param address           masked
 /// @param nextAttemptAt     absent once final
-/// @param redrives          how often an operator sent it on its way again
+/// @param redrives          how often an operator redrove it
 /// @param duplicatePossible whether an attempt of unknown outcome was followed by another: the user may have got two
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record DeliveryView(

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 
-/// Port: deliveries to look at.
+/// Finds and counts deliveries for REST and metrics.
 public interface DeliveryViewRepository {
     /// The newest first.
     List<DeliveryView> find(Filter filter, int limit);

@@ -33,7 +33,7 @@ public record Notification(
         @Embedded MessageText text,
         @Column(updatable = false) String traceparent,
         @Column(updatable = false) Instant createdAt) {
-    /// The same news on another channel.
+    /// The same notification on another channel.
     public Notification on(Channel other, String itsAddress, Instant now) {
         return new Notification(eventId, eventType, event, orderId, userId, other, itsAddress, text, traceparent, now);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Addresses and words a message as the user's preferences say.
+/// Creates notifications with the address and the language of the user's preferences.
 @Component
 public class NotificationFactory {
     private final TemplateRenderer templates;

@@ -36,9 +36,9 @@ public record Choices(
         return new Choices(contacts, List.of(), Set.of(), null, DEFAULT_LANGUAGE);
     }
 
-    /// The channels that news take: every one that is on, or the first of the user's order.
+    /// The channels that a notification takes: every one that is on, or the first of the user's order.
     ///
-    /// @param failed those that could not deliver this news
+    /// @param failed those that could not deliver this notification
     public List<Channel> channelsExcept(Set<Channel> failed) {
         var usable = inOrder().filter(channel -> !failed.contains(channel));
         return (channelOrder.isEmpty() ? usable : usable.limit(1)).toList();

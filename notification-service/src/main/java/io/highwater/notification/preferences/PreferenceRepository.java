@@ -3,7 +3,7 @@ package io.highwater.notification.preferences;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Port: preferences as stored.
+/// Stores and finds preferences.
 public interface PreferenceRepository {
     /// The stored preferences; empty when the user never set any.
     Optional<Preferences> find(String userId);

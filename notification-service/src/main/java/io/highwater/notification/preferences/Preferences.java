@@ -36,7 +36,7 @@ public record Preferences(String userId, long version, Choices choices) {
         return address(channel).isEmpty() ? Optional.of("the user has switched off " + channel) : Optional.empty();
     }
 
-    /// Until when to leave the user alone; empty when news are welcome now.
+    /// Until when to leave the user alone; empty when notifications are welcome now.
     public Optional<Instant> quietUntil(Instant now) {
         return Optional.ofNullable(choices.quietHours()).flatMap(hours -> hours.endAfter(now));
     }

@@ -2,7 +2,7 @@ package io.highwater.notification.template;
 
 import jakarta.persistence.Embeddable;
 
-/// What the customer reads.
+/// The subject and the body of a message.
 ///
 /// @param subject  one line
 /// @param language the one that the user had chosen

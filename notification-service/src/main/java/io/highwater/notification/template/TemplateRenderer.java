@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The texts of every event in every language. What a language lacks is said in English.
+/// Renders the text of an event in a language. What a language lacks is said in English.
 ///
 /// A text that names a field its event does not have is refused at the start, not when a customer is to read it. Bodies
-/// name order and news, so that no two of one customer are alike: an SMS in doubt is looked for by its text.
+/// name order and event, so that no two of one customer are alike: an SMS in doubt is looked for by its text.
 public final class TemplateRenderer {
     private static final String ENGLISH = "en";
     private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");

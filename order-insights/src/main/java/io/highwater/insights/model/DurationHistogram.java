@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A histogram. Unlike percentiles, those of several partitions can be added.
+/// A histogram of durations. Unlike percentiles, those of several partitions can be added.
 ///
 /// @param buckets how many durations are at most the key, in ms, and above the key before
 public record DurationHistogram(long count, long sumMs, long maxMs, SortedMap<Long, Long> buckets) {

@@ -7,7 +7,7 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
-/// All stores share one budget of memory. By default each of them may take 100 MiB, in each partition.
+/// Lets all RocksDB stores share one budget of memory. By default each of them may take 100 MiB, in each partition.
 public final class BoundedMemoryRocksDbConfig implements RocksDBConfigSetter {
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;

@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// The topics and groups of the service. Each call ends within seconds. Not thread-safe.
+/// Manages the topics and groups of the service. Each call ends within seconds. Not thread-safe.
 record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, InsightsSettings.NewTopics shape)
         implements AutoCloseable {
     private static final int TIMEOUT_MS = 8_000;

@@ -21,7 +21,8 @@ import org.apache.kafka.streams.StreamsMetadata;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.springframework.stereotype.Component;
 
-/// An answer has every partition that it concerns, or there is none. Thread-safe.
+/// Answers a query from the state stores of all instances: with every partition that it concerns, or not at all.
+/// Thread-safe.
 @Component
 public final class InteractiveQueryService {
     /// Bridges a short rebalance, and the moment in which instances change over to a new generation.

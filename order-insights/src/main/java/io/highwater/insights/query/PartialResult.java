@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/// What some partitions contribute to the answer to a [InsightsQuery]. What was not asked for is empty.
+/// What some partitions contribute to the result of an [InsightsQuery]. What was not asked for is empty.
 ///
 /// @param pieces   by SKU
 /// @param outcomes by the outcome of the saga

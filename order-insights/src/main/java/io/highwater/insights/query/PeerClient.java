@@ -16,7 +16,7 @@ import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/// The other instances. Thread-safe.
+/// Sends queries to the other instances. Thread-safe.
 final class PeerClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

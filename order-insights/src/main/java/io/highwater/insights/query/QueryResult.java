@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// The sum of all partitions that a question concerns.
+/// The sum of all partitions that a query concerns.
 ///
 /// @param warnings why it may differ from the order database
 public record QueryResult(int generation, PartialResult sum, List<String> warnings) {

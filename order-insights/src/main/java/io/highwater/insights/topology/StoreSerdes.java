@@ -13,7 +13,8 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import tools.jackson.databind.json.JsonMapper;
 
-/// How values are stored. Sums are read and written for every event, so they are plain numbers of 64 bits.
+/// Serializes the values of the state stores. Sums are read and written for every event, so they are plain numbers of
+/// 64 bits.
 final class StoreSerdes {
     private static final int SALES_NUMBERS = 7;
 

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Progress and rebuilds.
+/// Shows the progress of projections, and starts rebuilds.
 @RestController
 @RequestMapping("/insights")
 class GenerationsController {

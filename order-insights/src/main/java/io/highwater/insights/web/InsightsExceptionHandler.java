@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/// Why there is no answer, as a problem of RFC 9457.
+/// Answers failed requests with a problem of RFC 9457.
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class InsightsExceptionHandler {

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What the instances ask each other, with the token of their caller.
+/// Answers the queries of other instances, which carry the token of their caller.
 @RestController
 class PartialResultController {
     private final InteractiveQueryService queries;

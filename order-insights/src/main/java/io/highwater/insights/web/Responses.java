@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/// The bodies of the answers.
+/// The bodies of the responses.
 final class Responses {
     private Responses() {}
 

@@ -11,8 +11,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// Tells of refused orders: a counter, a log line each when an overload begins and ends, and between the two the
-/// status `REFUSING` of the health component `admission`. The service itself stays up and ready.
+/// Reports refused orders: by a counter, by a log line each when an overload begins and ends, and between the two by
+/// the status `REFUSING` of the health component `admission`. The service itself stays up and ready.
 ///
 /// Thread-safety: any thread.
 @Component("admissionHealthIndicator")

@@ -2,7 +2,7 @@ package io.highwater.order.admission;
 
 import java.time.Instant;
 
-/// The orders of all instances that are neither shipped nor rejected.
+/// Counts the orders of all instances that are neither shipped nor rejected.
 public interface OpenOrderCounter {
     long countPlacedSince(Instant time);
 }

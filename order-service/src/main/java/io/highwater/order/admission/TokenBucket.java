@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// The minimum rate of orders. It is a row in the database, because a rate limiter in each instance would let more
+/// Admits a minimum rate of orders. It is a row in the database, because a rate limiter in each instance would let more
 /// orders in with each instance. It saves up the tokens of ten seconds, because orders do not come evenly.
 ///
 /// Thread-safety: any thread.

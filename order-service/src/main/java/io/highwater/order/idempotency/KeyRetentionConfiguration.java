@@ -11,7 +11,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Has the hourly clean-up delete old idempotency keys. A client that repeats a request after that means a new one.
+/// Configures when the hourly clean-up deletes idempotency keys. A client that repeats a request after that means a new
+/// one.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KeyRetentionConfiguration.Settings.class)
 class KeyRetentionConfiguration {

@@ -40,7 +40,7 @@ import org.hibernate.annotations.SQLOrder;
 import org.jspecify.annotations.Nullable;
 
 /// An order and its rules. Time and ids are arguments. Map: what the sagas tell it, what its customer asks for,
-/// what it announces.
+/// what it publishes.
 @Entity
 @Table(name = "orders")
 public class Order extends Aggregate<UUID> {
@@ -260,7 +260,7 @@ public class Order extends Aggregate<UUID> {
         return Optional.ofNullable(cancellation);
     }
 
-    // ---- what it announces
+    // ---- what it publishes
 
     private StatusChange changeTo(OrderStatus status) {
         return history.stream()
@@ -269,7 +269,7 @@ public class Order extends Aggregate<UUID> {
                 .orElseThrow();
     }
 
-    /// The event that announces one of this order's changes.
+    /// The event for one of this order's changes.
     public OrderEvent eventOf(StatusChange change) {
         return switch (change.status()) {
             case PENDING -> new OrderPlaced(id, userId, contractLines(), totalCents(), change.at());

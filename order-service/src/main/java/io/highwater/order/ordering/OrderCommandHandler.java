@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: carries out what the sagas tell an order to do. Told again, it announces the same event again.
+/// Changes an order as a saga commands. For a repeated command it publishes the same event again.
 @Component
 public class OrderCommandHandler {
     private static final Logger LOG = LoggerFactory.getLogger(OrderCommandHandler.class);
@@ -71,7 +71,7 @@ public class OrderCommandHandler {
         events.publish(change.eventId(), order.eventOf(change));
     }
 
-    /// An order that a restore has set back announces its change under the same id, so no customer hears of it twice.
+    /// An order that a restore has set back publishes its change under the same id, so no customer hears of it twice.
     /// It begins as the order's does, with the time, which keeps the indexes of the inboxes compact.
     private static UUID eventId(UUID orderId, OrderStatus status) {
         var digest = UUID.nameUUIDFromBytes((orderId + "/" + status).getBytes(StandardCharsets.UTF_8));

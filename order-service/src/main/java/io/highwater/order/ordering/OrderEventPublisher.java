@@ -7,7 +7,7 @@ import io.highwater.outbox.OutboxMessage;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Tells the world about orders, with the transaction that changes them.
+/// Publishes the events of orders through the outbox, in the transaction that changes the order.
 @Component
 class OrderEventPublisher {
     private final Outbox outbox;
@@ -18,7 +18,7 @@ class OrderEventPublisher {
 
     /// The order's id is the correlation id of everything that follows from it.
     ///
-    /// @param id the same when the same is told again
+    /// @param id the same when an event is published again
     void publish(UUID id, OrderEvent event) {
         var order = event.orderId().toString();
         outbox.append(OutboxMessage.of(Topics.ORDERS_EVENTS, event.userId(), event)

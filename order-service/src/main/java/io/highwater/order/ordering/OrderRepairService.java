@@ -18,8 +18,8 @@ import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case of a reconciliation: an order takes the events that a restore has lost. They are in the log, so nothing is
-/// announced, and no customer is notified again.
+/// Applies the events that an order has lost in a restore. They are in the log, so nothing is published, and no
+/// customer is notified again.
 @Component
 public class OrderRepairService {
     /// A heal or a redrive can change their order in the log.

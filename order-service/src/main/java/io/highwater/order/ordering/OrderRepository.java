@@ -11,7 +11,7 @@ import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// The orders of the shop. Their ids are time-ordered.
+/// Stores and finds orders. Their ids are time-ordered.
 public interface OrderRepository extends Repository<Order, UUID> {
     Order save(Order order);
 

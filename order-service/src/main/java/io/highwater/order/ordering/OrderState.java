@@ -29,7 +29,7 @@ public sealed interface OrderState {
 
     /// Refused or cancelled; final. `reason` is an upper-case code, `detail` is for people.
     record Rejected(String reason, String detail) implements OrderState {
-        /// The reason when it was the customer's wish.
+        /// The reason when it was the customer's request.
         static final String CANCELLED = "CANCELLED";
 
         @Override

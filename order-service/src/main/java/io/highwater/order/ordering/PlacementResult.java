@@ -2,9 +2,9 @@ package io.highwater.order.ordering;
 
 import java.util.List;
 
-/// What came of placing an order.
+/// The result of placing an order.
 public sealed interface PlacementResult {
-    /// Stored and announced.
+    /// Stored and published.
     record Placed(Order order) implements PlacementResult {}
 
     /// Nothing was stored, because these lines (counted from 0) name items that are not sold here.

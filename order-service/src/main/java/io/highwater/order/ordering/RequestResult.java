@@ -1,6 +1,6 @@
 package io.highwater.order.ordering;
 
-/// The answer to a customer's request to cancel or return an order.
+/// The result of a customer's request to cancel or return an order.
 public sealed interface RequestResult {
     /// Noted; the saga is to be asked.
     record Accepted(Order order) implements RequestResult {}

@@ -9,7 +9,7 @@ import java.util.UUID;
 
 /// An order reached a status.
 ///
-/// @param eventId id of the event that announced it
+/// @param eventId id of the event that published it
 @Embeddable
 public record StatusChange(
         @Column(nullable = false) @Enumerated(EnumType.STRING)

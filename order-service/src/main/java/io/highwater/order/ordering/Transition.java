@@ -1,11 +1,11 @@
 package io.highwater.order.ordering;
 
-/// What came of telling an order to change.
+/// The result of a command to change an order's status.
 public sealed interface Transition {
-    /// It changed; that is to be announced.
+    /// It changed; that is to be published.
     record Changed(StatusChange change) implements Transition {}
 
-    /// It had changed like this before; that change is to be announced again.
+    /// It had changed like this before; that change is to be published again.
     record Repeated(StatusChange change) implements Transition {}
 
     /// It cannot change like this any more, or not yet.

@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Tells a heal which rows it can leave out. In doubt a row is sent.
+/// Tells a backfill which rows it can leave out. In doubt a row is sent.
 ///
 /// A row that its topic has dropped is sent again, and would end up as the last of its key. So the later rows of
 /// that key follow it once more. A row that the topic cannot have dropped was committed after them, and is rightly
@@ -29,8 +29,8 @@ final class BackfillDeduplicator implements AutoCloseable {
 
     /// @param records     is closed with this
     /// @param capacity    how many records are read ahead, and how many keys are remembered
-    /// @param followsBackfill whether an unfinished heal may have left an old row behind newer ones. Otherwise the
-    ///                    order in the topic is that of the commits, and stands
+    /// @param followsBackfill whether an unfinished backfill may have left an old row behind newer ones. Otherwise
+    ///                        the order in the topic is that of the commits, and stands
     BackfillDeduplicator(SentRecordReader records, int capacity, boolean followsBackfill) {
         this.records = records;
         this.window = new RecordWindow(capacity);

@@ -3,12 +3,12 @@ package io.highwater.relay.backfill;
 import io.highwater.relay.continuity.StartMode;
 import java.time.Instant;
 
-/// Hears what a [GapDetector] does, on the source's loop or the engine's thread.
+/// Is told what a [GapDetector] does, on the source's loop or the engine's thread.
 public interface BackfillListener {
     /// Before each batch.
     void checksCatalog();
 
-    /// A heal begins.
+    /// A backfill begins.
     void backfillStarted(StartMode.Gap gap);
 
     /// Every row that was committed before `time` is in the log.

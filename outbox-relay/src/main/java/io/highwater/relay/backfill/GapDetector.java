@@ -21,12 +21,12 @@ import java.util.Optional;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Sees to it that one engine run leaves no row out: it chooses the [StartMode], and asks the catalog before each
+/// Makes sure that one engine run leaves no row out: it chooses the [StartMode], and checks the catalog before each
 /// batch. It asks in the session of the lease, so no batch begins without that.
 ///
 /// Thread-safety: opened on the source's loop, then owned by the engine's thread.
 public final class GapDetector implements AutoCloseable {
-    /// Records of a heal's topics; about 5 MB.
+    /// Records of a backfill's topics; about 5 MB.
     private static final int LOOK_AHEAD = 50_000;
 
     private final Source source;
@@ -36,7 +36,7 @@ public final class GapDetector implements AutoCloseable {
     private final CheckpointTracker checkpoints;
     private final BackfillListener listener;
 
-    /// Only while a heal reads the table.
+    /// Only while a backfill reads the table.
     private @Nullable BackfillDeduplicator sentRows;
 
     private GapDetector(
@@ -119,7 +119,7 @@ public final class GapDetector implements AutoCloseable {
             """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL);
     }
 
-    /// Leaves out the rows of a heal that are in their topics.
+    /// Leaves out the rows of a backfill that are in their topics.
     public OutboxEventRouter router() {
         return new OutboxEventRouter(row -> sentRows != null && sentRows.contains(row));
     }

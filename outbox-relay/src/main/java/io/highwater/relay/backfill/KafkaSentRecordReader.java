@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The committed records of the cluster.
+/// Reads the committed records of the cluster.
 ///
 /// Thread-safety: none; owned by the engine's thread.
 final class KafkaSentRecordReader implements SentRecordReader {

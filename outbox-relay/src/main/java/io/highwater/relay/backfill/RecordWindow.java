@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// The records of a heal's topics from the time of its current row on. Records are nearly in the order of their
+/// The records of a backfill's topics from the time of its current row on. Records are nearly in the order of their
 /// rows' times, so topics of any length are compared in one pass and in bounded memory.
 ///
 /// Thread-safety: none.

@@ -3,7 +3,7 @@ package io.highwater.relay.backfill;
 import java.time.Instant;
 import java.util.List;
 
-/// What the topics hold, as a heal reads it. Every call may throw a `ForwardingFailedException`.
+/// Reads what the topics hold, for a backfill. Every call may throw a `ForwardingFailedException`.
 interface SentRecordReader extends AutoCloseable {
     /// The record of a row. Its time is part of its name, because a service may write one message twice on purpose.
     record Sent(String id, Instant created, long offset) {}

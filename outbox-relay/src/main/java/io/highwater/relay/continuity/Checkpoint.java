@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What a position proves. It is stored as further fields of the engine's position, so it is committed with the rows,
-/// and a standby or a relay on another cluster finds it.
+/// What is stored with an offset to prove that no row before it is missing. It is stored as further fields of the
+/// engine's position, so it is committed with the rows, and a standby or a relay on another cluster finds it.
 ///
 /// @param publication  see [CatalogSnapshot#publication]; the position was reached under it
 /// @param table        the OID of the outbox table

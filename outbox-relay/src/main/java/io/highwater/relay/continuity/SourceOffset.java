@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A position of Debezium's PostgreSQL connector.
+/// An offset of Debezium's PostgreSQL connector.
 public record SourceOffset(Map<String, ?> fields) {
     /// Whether the snapshot has more rows after this position.
     public boolean isInSnapshot() {

@@ -59,7 +59,7 @@ public sealed interface StartMode {
             WalHistory history,
             boolean canDrain) {
         if (stored.isEmpty()) {
-            // A heal can finish a first snapshot. It would take the rows of a repeated one for sent.
+            // A backfill can finish a first snapshot. It would take the rows of a repeated one for sent.
             return new Snapshot(now.sentBelow(confirmedLsn.isEmpty() ? OptionalLong.of(0) : OptionalLong.empty()));
         }
         var position = stored.get();

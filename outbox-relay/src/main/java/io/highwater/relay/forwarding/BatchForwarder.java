@@ -147,7 +147,7 @@ public final class BatchForwarder implements Forwarder {
         RowLogger.forwarded(row, metadata);
     }
 
-    /// Waits as long as it takes, within the broker's patience; a stop ends the wait.
+    /// Waits as long as it takes, within the broker's timeout; a stop ends the wait.
     private RecordMetadata await(String topic, Future<RecordMetadata> acknowledgement)
             throws InterruptedException, ExecutionException {
         var waitedSince = Instant.now();

@@ -2,7 +2,7 @@ package io.highwater.relay.forwarding;
 
 import java.time.Instant;
 
-/// Hears what happened to the rows of one source. Called on the engine's thread.
+/// Is told what happened to the rows of one source. Called on the engine's thread.
 public interface ForwardingListener {
     /// The broker has acknowledged a row that was written at `created`.
     void sent(Instant created);

@@ -2,7 +2,7 @@ package io.highwater.relay.forwarding;
 
 import java.time.Duration;
 
-/// How long to wait before something is held to be wrong.
+/// How long a forwarder waits for a missing topic and for the broker.
 ///
 /// @param topic  how long a topic may be missing before its rows are quarantined
 /// @param broker how long a record may be without an acknowledgement before the run is given up and begun anew

@@ -42,7 +42,7 @@ final class KnownTopics {
         this.clock = clock;
     }
 
-    /// Waits for an absent broker for ever, and for a missing topic within its patience, once.
+    /// Waits for an absent broker for ever, and for a missing topic within its timeout, once.
     boolean contains(String topic) throws InterruptedException {
         forgetIdle();
         if (!known.containsKey(topic) && !appears(topic)) {

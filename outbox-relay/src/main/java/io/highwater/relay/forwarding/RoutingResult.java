@@ -11,6 +11,6 @@ public sealed interface RoutingResult {
     record Refuse(QuarantineCause refusal) implements RoutingResult {}
 
     /// Not an inserted row: a heartbeat, a logical message, an update or delete by hand. Or a row that
-    /// a heal has found in its topic.
+    /// a backfill has found in its topic.
     record Skip() implements RoutingResult {}
 }

@@ -4,7 +4,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the log says of a single row.
+/// Logs what becomes of a single row.
 final class RowLogger {
     private static final Logger LOG = LoggerFactory.getLogger(RowLogger.class);
 

@@ -1,6 +1,6 @@
 package io.highwater.relay.lease;
 
-/// What is read under the name of a source.
+/// Identifies what is read under the name of a source.
 ///
 /// @param server  PostgreSQL's system identifier, which every physical copy keeps
 /// @param started when that server was started; it tells two copies apart

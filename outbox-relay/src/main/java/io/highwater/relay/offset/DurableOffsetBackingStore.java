@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The engine's position, kept in a {@link OffsetFile}. Made by the engine through reflection, hence public with a
+/// Stores the engine's offset in an {@link OffsetFile}. Made by the engine through reflection, hence public with a
 /// constructor without arguments.
 public final class DurableOffsetBackingStore extends MemoryOffsetBackingStore {
     private static final Logger LOG = LoggerFactory.getLogger(DurableOffsetBackingStore.class);

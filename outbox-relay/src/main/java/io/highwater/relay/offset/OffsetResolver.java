@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.connect.json.JsonConverter;
 
-/// Where a source goes on, though its position is in two places: in a file beside the relay, and in the cluster, in the
-/// transactions of its rows. The file is written after the transaction, so after a crash it may lag. But it travels
-/// with the relay from one cluster to another, and the rows that it stands for were copied there. So it also names the
-/// cluster that it lags behind:
+/// Decides where a source resumes, from its two stored offsets: one in a file beside the relay, and one in the cluster,
+/// in the transactions of its rows. The file is written after the transaction, so after a crash it may lag. But it
+/// travels with the relay from one cluster to another, and the rows that it stands for were copied there. So it also
+/// names the cluster that it lags behind:
 ///
 /// | the file | which one is right |
 /// |---|---|

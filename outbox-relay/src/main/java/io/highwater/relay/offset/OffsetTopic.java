@@ -33,8 +33,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Where the positions of all sources are in a cluster that has transactions: a compacted topic, written to in the
-/// transactions of the rows. Keys and values are the engine's own JSON, as in its {@link OffsetFile}.
+/// Stores the offsets of all sources in a compacted topic, in the transactions of their rows. Keys and values are the
+/// engine's own JSON, as in its {@link OffsetFile}.
 ///
 /// A header names the [SourceIdentity] of a position, so the newest one of a source is the [Claim] to its name.
 ///

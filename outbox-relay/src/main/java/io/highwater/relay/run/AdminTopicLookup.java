@@ -10,7 +10,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Topics as the broker knows them. A client lives only as long as a question: questions are rare.
+/// Looks topics up with the admin client. A client lives only as long as a question: questions are rare.
 final class AdminTopicLookup implements TopicLookup {
     private final RelaySettings settings;
     private volatile String problem = "";

@@ -82,7 +82,7 @@ final class EngineProperties {
     }
 
     private static void snapshot(Properties properties, String query) {
-        // Without a position, and with one whose slot is gone. GapGuard drops the slot to get a snapshot.
+        // Without a position, and with one whose slot is gone. GapDetector drops the slot to get a snapshot.
         properties.setProperty("snapshot.mode", "when_needed");
         properties.setProperty("snapshot.locking.mode", "none");
         properties.setProperty("snapshot.query.mode", "custom");
@@ -107,7 +107,7 @@ final class EngineProperties {
         // After the last batch of a second, and when the engine ends. What is behind the file is sent again only after
         // a crash, and only to a cluster without transactions.
         properties.setProperty("offset.flush.interval.ms", "1000");
-        // Has the engine confirm what is not a row, too. See LogWatch, which sees to it that there is something.
+        // Has the engine confirm what is not a row, too. See SlotLagMonitor, which sees to it that there is something.
         properties.setProperty(
                 "heartbeat.interval.ms",
                 Long.toString(settings.heartbeatInterval().toMillis()));

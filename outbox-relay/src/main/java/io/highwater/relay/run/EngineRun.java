@@ -54,7 +54,7 @@ public final class EngineRun {
 
     private volatile boolean over;
 
-    /// The outlet comes first: it fences an earlier relay, and fetches the position that this one has left.
+    /// The sink comes first: it fences an earlier relay, and fetches the position that this one has left.
     ///
     /// @param lastFailure why the run before this one has ended
     /// @param onPolling   runs when the engine has connected

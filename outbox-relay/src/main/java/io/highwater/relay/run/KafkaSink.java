@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The way of one engine run's rows into the cluster. A run has a producer of its own, so that nothing of a failed
-/// run is sent behind its back.
+/// Opens the producer and the forwarder that send the rows of one engine run to the cluster. A run has a producer of
+/// its own, so that nothing of a failed run is sent behind its back.
 ///
 /// @param delivery what is promised: {@link Delivery#EXACTLY_ONCE} or {@link Delivery#AT_LEAST_ONCE}
 /// @param forwarder makes the run's one forwarder

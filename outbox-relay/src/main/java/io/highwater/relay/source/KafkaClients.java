@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// The relay's clients of the cluster. Their calls fail after some seconds without an answer.
+/// Creates the relay's Kafka clients. Their calls fail after some seconds without an answer.
 public final class KafkaClients {
     private static final int ANSWER_WITHIN_MS = 5_000;
 

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// All sources: begun with the application, halted with it.
+/// Starts and stops the relays of all sources with the application.
 @Component
 public class Relays implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Relays.class);

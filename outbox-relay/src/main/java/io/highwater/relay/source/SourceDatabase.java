@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
 
-/// The questions that the relay has for a source besides its rows. A call that is given no connection opens one.
-/// Each blocks for a few seconds at most.
+/// Runs the relay's own statements in a source's database: checks, the slot, and heartbeats. A call that is given no
+/// connection opens one. Each blocks for a few seconds at most.
 public final class SourceDatabase {
     /// The connection of our own last engine may need a moment to end.
     private static final int CHECKS_OF_ACTIVE_SLOT = 10;

@@ -1,6 +1,6 @@
 package io.highwater.relay.source;
 
-/// No engine can start until an [WaitReason] is gone.
+/// No engine can start while there is a [WaitReason].
 public final class SourceNotReadyException extends Exception {
     private final Link link;
 

@@ -1,7 +1,7 @@
 package io.highwater.relay.source;
 
 import org.jspecify.annotations.Nullable;
-/// What keeps the rows of a source from flowing.
+/// Why the rows of a source are not sent.
 ///
 /// @param what one sentence for the person on call
 /// @param missingTopic set at the link `TOPIC`

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What has become of one source's rows, over all of its engines: the numbers behind the endpoint and the metrics.
-/// Written by the engine's thread, read by any.
+/// Counts the rows of one source over all of its engines, for the endpoint and the metrics. Written by the engine's
+/// thread, read by any.
 final class SourceMetrics implements ForwardingListener, BackfillListener {
     private static final Logger LOG = LoggerFactory.getLogger(SourceMetrics.class);
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The shell around one source's {@link EngineSupervisor}: a loop that takes its events, and does what it says.
+/// Runs the {@link EngineSupervisor} of one source: a loop that feeds it events and executes its effects.
 ///
 /// Thread-safety: the supervisor and the run belong to the loop's thread; any thread may call the public methods.
 public final class SourceRelay {

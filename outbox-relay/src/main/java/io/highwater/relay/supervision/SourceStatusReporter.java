@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What an operator is told about one source: its status, its gauges and the log of its states.
+/// Reports one source to operators: its status, its gauges and the log of its states.
 ///
 /// Thread-safety: written by the source's loop, read by any thread.
 final class SourceStatusReporter {

@@ -83,7 +83,7 @@ public class Credit extends Aggregate<String> {
         }
     }
 
-    /// Announces it as it is now.
+    /// The event with its current numbers.
     OutboxMessage changed() {
         return OutboxMessage.of(
                 Topics.PAYMENT_EVENTS, userId, new CreditChanged(userId, limitCents, authorizedCents, capturedCents));
@@ -93,7 +93,7 @@ public class Credit extends Aggregate<String> {
         authorizedCents += amountCents;
     }
 
-    /// Lets go of an amount that was held.
+    /// Releases an amount that was held.
     void release(long amountCents) {
         authorizedCents -= amountCents;
     }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: a customer may spend more, or less. What is held or taken already stays so.
+/// Sets a customer's credit limit. What is held or taken already stays so.
 @Component
 public class CreditLimitService {
     private final CreditRepository credits;

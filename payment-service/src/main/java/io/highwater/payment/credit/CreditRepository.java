@@ -10,7 +10,7 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// The credit of all customers.
+/// Stores and finds the credit of customers.
 public interface CreditRepository extends Repository<Credit, String> {
     Optional<Credit> findById(String userId);
 

@@ -3,7 +3,7 @@ package io.highwater.payment.credit;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Settings of this feature.
+/// Settings of the customers' credit.
 ///
 /// @param defaultCredit limit of customers without their own, in cents
 @ConfigurationProperties("highwater.payment")

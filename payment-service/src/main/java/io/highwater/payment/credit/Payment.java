@@ -8,7 +8,7 @@ import jakarta.persistence.Id;
 import java.time.Instant;
 import java.util.UUID;
 
-/// What was held or taken for an order.
+/// The amount that is authorized or captured for an order.
 @Entity
 public class Payment extends Aggregate<UUID> {
     /// ```

@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use cases of a reconciliation: books what was decided before a restore. No limit is checked, and no reply is sent.
-/// Each returns whether it has changed something.
+/// Applies the payments and limits that a restore has lost. No limit is checked, and no reply is sent. Each returns
+/// whether it has changed something.
 @Component
 public class PaymentRepairService {
     private final CreditRepository credits;

@@ -10,7 +10,7 @@ import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 
-/// The payments of all orders.
+/// Stores and finds payments.
 public interface PaymentRepository extends Repository<Payment, UUID> {
     Payment save(Payment payment);
 

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use cases of an order's sagas: hold its amount, take it, let it go, pay it back.
+/// Authorizes, captures, voids and refunds the payments of orders, as a saga participant.
 @Component
 public class PaymentService {
     // The names of the steps in `saga_step`.

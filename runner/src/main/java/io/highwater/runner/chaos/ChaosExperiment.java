@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Orders at a steady rate, and everything that can go wrong with a process, for a while; then the proof that all
-/// promises of the platform were kept. For a platform of this machine that gets no other orders.
+/// Injects faults into the processes while orders arrive at a steady rate, and then checks the platform's guarantees.
+/// For a platform of this machine that gets no other orders.
 public final class ChaosExperiment {
     private final RunDirectory directory;
     private final PrintStream out;

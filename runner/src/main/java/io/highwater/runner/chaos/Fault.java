@@ -2,7 +2,7 @@ package io.highwater.runner.chaos;
 
 import java.time.Duration;
 
-/// Something bad that happens to a process.
+/// A fault that is injected into a process.
 ///
 /// @param at    since the first order
 /// @param pause how long the process stands still; nothing unless [Kind#PAUSE]

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Does to the processes of a running platform what [FaultSchedule] say. The platform's runner starts again what ends.
+/// Injects the faults of a [FaultSchedule] into a running platform. The platform's runner starts again what ends.
 ///
 /// Thread-safety: one thread disturbs.
 final class FaultInjector {
@@ -65,7 +65,7 @@ final class FaultInjector {
         return isDone;
     }
 
-    /// How often each disturbance hit each process.
+    /// How often each fault hit each process.
     Map<String, Map<Kind, Integer>> done() {
         return done;
     }

@@ -27,7 +27,7 @@ final class FaultSchedule {
     private int interval = -REST;
 
     /// @param withDatabase the services among which an outage hits one; none for no outages
-    /// @param duration of all disturbances: the first round is over before
+    /// @param duration of all faults: the first round is over before
     FaultSchedule(List<String> processes, List<String> withDatabase, long seed, Duration duration) {
         this.processes = List.copyOf(processes);
         this.withDatabase = List.copyOf(withDatabase);
@@ -39,7 +39,7 @@ final class FaultSchedule {
 
     private record Target(String process, Kind kind) {}
 
-    /// How many disturbances follow the outage: for every four kills a restart and a pause.
+    /// How many faults follow the outage: for every four kills a restart and a pause.
     private static int roundOf(int processes) {
         return processes + 2 * Math.ceilDiv(processes, 4);
     }

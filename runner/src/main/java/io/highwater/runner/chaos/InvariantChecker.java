@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// What the platform promises whatever happens to its processes, held against what it did with a number of orders.
+/// Checks the platform's guarantees against what it did with a number of orders.
 public final class InvariantChecker {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);

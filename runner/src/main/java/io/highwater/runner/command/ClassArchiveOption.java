@@ -2,7 +2,7 @@ package io.highwater.runner.command;
 
 import picocli.CommandLine.Option;
 
-/// Of commands that start services.
+/// The option of the commands that start services.
 final class ClassArchiveOption {
     @Option(
             names = "--no-class-archives",

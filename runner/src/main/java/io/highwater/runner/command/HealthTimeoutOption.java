@@ -3,7 +3,7 @@ package io.highwater.runner.command;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/// Of commands that start processes and wait for them.
+/// The option of the commands that start processes and wait for them.
 final class HealthTimeoutOption {
     @Option(
             names = "--health-timeout",

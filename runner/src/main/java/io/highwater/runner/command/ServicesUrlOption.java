@@ -8,7 +8,7 @@ import io.highwater.runner.topology.ShopServices;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/// Of commands that use the platform's REST endpoints only.
+/// The option of the commands that use only the platform's REST endpoints.
 final class ServicesUrlOption {
     @Option(
             names = "--url",

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Asks a service that may be down for a while until there is an answer that is not "try again". It asks less and less
-/// often: hundreds of requests at once would overload a service that has just come back.
+/// Retries a request while its service is down or answers "try again". It asks less and less often: hundreds of
+/// requests at once would overload a service that has just come back.
 ///
 /// Thread-safe.
 public final class Retry {

@@ -198,7 +198,7 @@ public final class Applications {
                     .forEach(name -> environment.put(name, ""));
         }
         ServiceCatalog.givenFile().ifPresent(file -> environment.put(ServiceCatalog.FILE_VARIABLE, file.toString()));
-        // The files keep all details. The narrator shortens the lines.
+        // The files keep all details. The log aggregator shortens the lines.
         environment.put("HIGHWATER_LOG_FORMAT", "full");
         environment.put("HIGHWATER_POSTGRES_HOST", "localhost");
         environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));

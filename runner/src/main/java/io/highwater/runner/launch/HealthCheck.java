@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks a process how it is. Blocks for a few seconds at most.
+/// Checks the health of a process. Blocks for a few seconds at most.
 public interface HealthCheck {
     /// `""` when it is well, else what is wrong in a few words.
     String complaint();

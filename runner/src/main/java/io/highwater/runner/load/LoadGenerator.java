@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Orders at a steady rate, by many customers in turn. Open loop: an order is due at its time whether or not earlier
-/// ones were answered, and its latency counts from then, so a platform that cannot keep up shows it.
+/// Places orders at a steady rate, for many customers in turn. Open loop: an order is due at its time whether or not
+/// earlier ones were answered, and its latency counts from then, so a platform that cannot keep up shows it.
 final class LoadGenerator {
     private static final int CUSTOMERS = 500;
     static final List<String> SKUS = List.of("book", "lamp");

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How fast orders are, where their time goes, and what the platform's processes take for it: at a given rate, or at a
-/// low one, a busy one and the highest that the platform sustains.
+/// Measures the latency of orders and the resources that they take: at a given rate, or at a low one, a busy one and
+/// the highest that the platform sustains.
 public final class LoadTest {
     private static final int LOW = 20;
     private static final int BUSY = 100;

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/// Everything of one cluster in another: topics, records, consumer groups' positions.
+/// Copies one cluster to another: topics, records, and the offsets of consumer groups.
 ///
 /// [#open] and [#copy] may run while the source is in use, and take most of the work out of the pause; before
 /// [#finish], all producers and consumer groups of the source must have stopped.

@@ -12,8 +12,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
-/// Consumer groups' committed positions, translated: offsets count from 0 in the target, whatever was
-/// deleted before.
+/// Translates the committed offsets of consumer groups: they count from 0 in the target, whatever was deleted before.
 record OffsetTranslator(Admin source, Admin target, TopicMirror mirror) {
     /// Commits in the target, for every group of the source, the position behind the last record it has
     /// handled.

@@ -50,7 +50,7 @@ public record Scaling(RunDirectory directory, Duration patience, PrintStream out
         }
     }
 
-    /// Returns the former arrangement. Commands that run at the same time take turns.
+    /// Returns the former layout. Commands that run at the same time take turns.
     private ProcessLayout request(String service, int count, Map<String, Integer> given) {
         Path lock = directory.folder("run").resolve("scale.lock");
         try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
-/// Files that are whole or absent, whenever their writer is killed.
+/// Writes a file so that it is whole or absent, whenever its writer is killed.
 final class AtomicFile {
     private AtomicFile() {}
 

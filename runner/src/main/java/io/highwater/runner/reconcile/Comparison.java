@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Holds all ledgers against the log and each other, while the platform runs. It changes nothing. Not thread-safe.
+/// Compares all ledgers with the log and with each other, while the platform runs. It changes nothing. Not thread-safe.
 public final class Comparison {
     private static final int SUSPECTS_AT_ONCE = 200;
 

@@ -4,7 +4,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 
-/// What can be said to a running process.
+/// Sends signals to a running process.
 public final class Signals {
     private Signals() {}
 

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The sagas of orders and of returns, as `./highwater reconcile` reads and repairs them.
+/// Declares the ledgers through which `./highwater reconcile` reads and repairs the sagas of orders and returns.
 @Configuration(proxyBeanMethods = false)
 class LedgerConfiguration {
     private final JdbcClient jdbc;

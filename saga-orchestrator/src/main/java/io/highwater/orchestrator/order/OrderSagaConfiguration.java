@@ -7,7 +7,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// The sagas about orders, and the topics of their commands.
+/// Declares the sagas of orders and returns, and the topics of their commands.
 @Configuration(proxyBeanMethods = false)
 class OrderSagaConfiguration {
     @Bean

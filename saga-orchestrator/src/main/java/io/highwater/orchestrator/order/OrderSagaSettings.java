@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How long order sagas wait, `highwater.saga.order`.
+/// The deadline and the retry policies of the sagas, under `highwater.saga.order`.
 ///
 /// @param deadline    of the whole saga before the payment is captured; then the order is rejected as `TIMED_OUT`
 /// @param undecided   for a reservation and an authorisation; by default four tries in 2.5 minutes
@@ -29,7 +29,7 @@ record OrderSagaSettings(
             @DefaultValue("60s") Duration longest,
             @DefaultValue("4") int attempts) {}
 
-    /// As [Undecided], with more patience.
+    /// As [Undecided], with more attempts.
     record MustSucceed(
             @DefaultValue("10s") Duration first,
             @DefaultValue("5m") Duration longest,

@@ -5,7 +5,7 @@ import io.highwater.contracts.orders.OrderPlaced;
 import java.util.List;
 import java.util.UUID;
 
-/// What the order saga knows: the order as it was placed.
+/// The data of the order saga: the order as it was placed.
 record PlacedOrder(UUID orderId, String userId, List<OrderLine> lines, long totalCents) {
     PlacedOrder {
         lines = List.copyOf(lines);

@@ -2,5 +2,5 @@ package io.highwater.orchestrator.order;
 
 import java.util.UUID;
 
-/// What the return saga knows: which order. The participants know the rest.
+/// The data of the return saga: which order is returned. The participants know the rest.
 record ReturnedOrder(UUID orderId) {}

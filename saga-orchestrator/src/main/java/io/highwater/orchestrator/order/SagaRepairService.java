@@ -28,8 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/// Use cases of a reconciliation, for the saga of an order and that of its return. Each returns whether it has changed
-/// something.
+/// Repairs the saga of an order, or of its return, after a restore. Each returns whether it has changed something.
 public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recovery) {
     /// What the messages of a repair say about a saga of one type.
     private record Facts(String type, Optional<?> startData, Failure failure, boolean hasEnded) {

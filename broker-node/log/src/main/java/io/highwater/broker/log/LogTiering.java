@@ -121,7 +121,7 @@ public final class LogTiering {
         return RemoteLogAuxState.before(offset, log.epochs(), writer.producers());
     }
 
-    /// Whether the first segment has the file of a prehistory, sound or not.
+    /// Whether the first segment has the file of an auxiliary state, sound or not.
     public boolean hasAuxState() {
         return log.disk()
                 .exists(RemoteLogAuxState.file(log.directory(), segments.first().baseOffset()));
@@ -150,7 +150,7 @@ public final class LogTiering {
         log.disk().delete(RemoteLogAuxState.file(log.directory(), saved.offset()));
     }
 
-    /// Drops the segments before the offset of the prehistory. A log that does not reach so far goes on there.
+    /// Drops the segments before the offset of the auxiliary state. A log that does not reach so far goes on there.
     ///
     /// @param startOffset from where the store has the records
     /// @return what is to be deleted later

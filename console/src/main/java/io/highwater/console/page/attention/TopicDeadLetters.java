@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// The dead letters of one topic: all are counted, and the first that can have a fate are kept.
+/// The dead letters of one topic: all are counted, and the first that an operator can act on are kept.
 final class TopicDeadLetters {
     private final String origin;
     private final DeadLetterAction fate;

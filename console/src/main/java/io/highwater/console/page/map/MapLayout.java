@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 
-/// The stations in five columns, and the edges between them, in the units of a picture that is 1200 wide.
+/// Places the nodes in five columns, with the edges between them, in a picture that is 1200 units wide.
 ///
 /// @param frames around the relay's sources and the brokers' topics
 record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int frameHeight) {

@@ -4,7 +4,7 @@ import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// All books.
+/// Stores and finds books.
 interface BookRepository extends JpaRepository<Book, Long> {
     default Book existing(long id) {
         return findById(id).orElseThrow(NoSuchBookException::new);

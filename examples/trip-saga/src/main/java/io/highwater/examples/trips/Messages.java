@@ -3,7 +3,7 @@ package io.highwater.examples.trips;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// What the agency and its partners say to each other.
+/// The commands and replies between the agency and its partners.
 final class Messages {
     static final String COMMANDS = "trip_commands";
     static final String REPLIES = "trip_replies";

@@ -21,7 +21,8 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// The airline, the hotel, the car rental and the bank. Each would be a service with a topic and a database of its own.
+/// The participants: the airline, the hotel, the car rental and the bank. Each would be a service with a topic and a
+/// database of its own.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "partners", topics = COMMANDS)

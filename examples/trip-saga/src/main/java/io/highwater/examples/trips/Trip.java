@@ -3,7 +3,7 @@ package io.highwater.examples.trips;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a saga knows.
+/// The data of a saga.
 ///
 /// @param hotelBooking null until the hotel has replied
 record Trip(

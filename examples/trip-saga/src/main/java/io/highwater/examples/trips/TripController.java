@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The agency's desk: takes a trip and its approval, and tells how it stands.
+/// Takes a trip and its approval, and shows its status.
 @RestController
 class TripController {
     private final Sagas sagas;

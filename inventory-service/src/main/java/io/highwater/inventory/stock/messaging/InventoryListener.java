@@ -19,7 +19,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// What the sagas command, and what becomes of the orders. A repeated command is answered again.
+/// Receives the commands of sagas and the events of shipped orders. A repeated command is answered again.
 @Component
 @KafkaListener(
         groupId = "inventory-service",

@@ -1,4 +1,4 @@
-/// Stock as seen from the broker.
+/// The Kafka listener and the topics of this service.
 @NullMarked
 package io.highwater.inventory.stock.messaging;
 

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Has the hourly clean-up delete reservations that ended long ago, if the shop wants that. The stock stays as it is.
+/// Configures whether and when the hourly clean-up deletes reservations that have ended. The stock stays as it is.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ReservationRetentionConfiguration.Settings.class)
 public class ReservationRetentionConfiguration {

@@ -11,7 +11,7 @@ import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 
-/// What becomes of a record whose handling failed: waited for, tried again, or moved to [DeadLetterRecoverer].
+/// Decides whether a record whose handling failed waits, is retried, or goes to its dead letter topic.
 public final class DeliveryFailures {
     /// Suffix of the topic that takes what could not be handled.
     public static final String DEAD_LETTER_SUFFIX = DeadLetterRecoverer.SUFFIX;

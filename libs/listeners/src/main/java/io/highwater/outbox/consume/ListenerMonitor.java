@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
-/// The listeners, watched. One may be unable to start (the client refuses a setting), or stop by itself (an `Error` in
-/// a handler ends its thread for good). It is reported, and started again, each time after a longer wait.
+/// Watches whether the listener containers run. One may be unable to start (the client refuses a setting), or stop by
+/// itself (an `Error` in a handler ends its thread for good). It is reported, and started again, each time after a
+/// longer wait.
 ///
 /// Thread-safety: [#startStopped] by one thread; [#stopped] by any.
 final class ListenerMonitor {

@@ -11,9 +11,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/// Down while a listener does not run or hangs: the application answers, but hears nothing. `WAITING` while a server
-/// is down, a handler is slow or a partition pauses for its retries, which ends by itself and leaves the application's
-/// status as it is. Not part of readiness.
+/// Down while a listener does not run or hangs: the application answers requests, but consumes nothing. `WAITING` while
+/// a server is down, a handler is slow or a partition pauses for its retries, which ends by itself and leaves the
+/// application's status as it is. Not part of readiness.
 ///
 /// @param outages of what the listeners need
 record ListenersHealthIndicator(

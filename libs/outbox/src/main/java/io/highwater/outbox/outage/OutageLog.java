@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One line when something we need goes down, one when it is back; nothing for every attempt between.
+/// Logs one line when a dependency goes down and one when it is back, and nothing for the attempts between.
 ///
 /// Thread-safety: any thread.
 public final class OutageLog {

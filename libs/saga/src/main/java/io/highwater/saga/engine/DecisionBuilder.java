@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
-/// A [Moved] in the making: the state as the rules change it, and what they send and note.
+/// Builds a [Moved]: collects the changes of the state, the commands and the timeline entries.
 ///
 /// Lives for one call; not thread-safe.
 final class DecisionBuilder<D> {

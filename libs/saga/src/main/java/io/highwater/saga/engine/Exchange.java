@@ -76,8 +76,8 @@ public record Exchange<D>(
     }
 
     /// For the compensation of an action whose success changes the data: what to send when that reply has not come.
-    /// The action has timed out or was skipped, or the saga has turned back meanwhile. It may have taken effect, or
-    /// still do so.
+    /// The action has timed out or was skipped, or the saga has begun to compensate meanwhile. It may have taken
+    /// effect, or still do so.
     public Exchange<D> orWithoutReply(Function<Ask<D>, Object> otherCommand) {
         return new Exchange<>(topic, command, success, refusals, whyNotSkipped, updates, otherCommand);
     }

@@ -5,8 +5,8 @@ import io.highwater.saga.engine.SagaState.Awaiting;
 import java.util.List;
 import java.util.UUID;
 
-/// Leads a saga from its start along its [SagaHistory]. Deadlines and operators leave no message, so the next command
-/// shows what they did.
+/// Replays a [SagaHistory] from the saga's start. Deadlines and operators leave no message, so the next command shows
+/// what they did.
 ///
 /// Lives for one call; not thread-safe.
 final class HistoryReplayer<D> {

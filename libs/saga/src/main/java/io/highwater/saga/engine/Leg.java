@@ -1,6 +1,6 @@
 package io.highwater.saga.engine;
 
-/// Which way an exchange leads.
+/// The phase of a saga that a command belongs to.
 public enum Leg {
     /// A step's own command.
     ACTION,

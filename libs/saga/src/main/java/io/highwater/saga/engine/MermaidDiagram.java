@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /// Draws a definition as a Mermaid flowchart: solid arrows for successes, dotted ones for failures. Steps that run
-/// side by side share a box.
+/// in parallel share a box.
 final class MermaidDiagram<D> {
     private final SagaDefinition<D> definition;
     private final List<Stage<D>> stages;

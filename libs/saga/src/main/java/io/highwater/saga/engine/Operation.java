@@ -3,7 +3,7 @@ package io.highwater.saga.engine;
 /// An operator acts on a saga.
 ///
 /// @param step     only if this step is awaited, so that a saga that has moved on meanwhile is left alone. Of steps
-///                 that run side by side, only this one is retried or skipped. Empty for any
+///                 that run in parallel, only this one is retried or skipped. Empty for any
 /// @param operator name of the operator
 /// @param reason   why, for the audit
 public record Operation(Action action, String step, String operator, String reason) {
@@ -19,7 +19,7 @@ public record Operation(Action action, String step, String operator, String reas
 
     /// What operators can do.
     public enum Action {
-        /// Send the awaited commands again, with fresh patience.
+        /// Send the awaited commands again, with all attempts anew.
         RETRY,
         /// Compensate. Only until the pivot is sent.
         COMPENSATE,

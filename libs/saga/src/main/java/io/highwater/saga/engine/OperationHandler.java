@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What an operator may do with a saga that has not ended.
+/// Applies an operator's action to a saga that has not ended.
 ///
 /// Lives for one call; not thread-safe.
 final class OperationHandler<D> {
@@ -122,7 +122,7 @@ final class OperationHandler<D> {
         return decision.moved();
     }
 
-    /// A person wants it to go on: it gets all its patience and its whole deadline again.
+    /// A person wants it to go on: it gets all its attempts and its whole deadline again.
     private void proceed(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
         var notBegun = meant.stream().filter(failedToBegin).toList();
         meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {

@@ -5,7 +5,7 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.List;
 
-/// What an event means to a saga that has not ended. [StepSequencer] knows where that leads.
+/// Applies an event to a saga that has not ended. [StepSequencer] knows where that leads.
 ///
 /// Lives for one call; not thread-safe.
 final class SagaEventHandler<D> {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Moves sagas along their [SagaDefinition]. Pure: the same saga, state, event and time give the same decision.
-/// The next call takes its [Moved#state] and [Moved#sagaAfter].
+/// The state machine that moves sagas along their [SagaDefinition]. Pure: the same saga, state, event and time give the
+/// same decision. The next call takes its [Moved#state] and [Moved#sagaAfter].
 ///
 /// Thread-safety: stateless.
 public final class SagaMachine<D> {
@@ -101,8 +101,8 @@ public final class SagaMachine<D> {
                         .signalled(message, operator, reason);
     }
 
-    /// Stops the timers that are due and calls an operator, for a saga whose turn keeps failing. Runs no function of
-    /// the definition.
+    /// Stops the timers that are due and calls an operator, for a saga whose transaction keeps failing. Runs no
+    /// function of the definition.
     public Moved callOperator(Saga<D> saga, SagaState state, String why, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
         var sequencer = new StepSequencer<>(decision);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Steps that run side by side; often only one. The next stage begins when all of them have succeeded.
+/// Steps that run in parallel; often only one. The next stage begins when all of them have succeeded.
 public record Stage<D>(List<Step<D>> steps) {
     public Stage {
         steps = List.copyOf(steps);

@@ -6,7 +6,7 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.Objects;
 
-/// Sets a step going: sends its command, makes its code due, or begins its wait.
+/// Starts a step: sends its command, makes its code due, or begins its wait.
 ///
 /// Lives for one call; not thread-safe.
 final class StepDispatcher<D> {
@@ -31,7 +31,7 @@ final class StepDispatcher<D> {
         });
     }
 
-    /// With all its patience, and without asking its condition.
+    /// With all its attempts, and without asking its condition.
     void begin(Leg leg, String step) {
         if (isPending(leg, step)) {
             beginAction(step, 1, () -> dispatch(leg, step));

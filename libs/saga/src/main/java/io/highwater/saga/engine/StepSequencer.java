@@ -5,7 +5,7 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/// The way through a definition: forward from stage to stage, and back through the compensations.
+/// Moves a saga through its definition: forward from stage to stage, and back through the compensations.
 ///
 /// Replies change the data when their stage ends, in the order of its steps. So a command that is sent again is built
 /// from the same data, and the order in which replies arrive does not matter.

@@ -4,7 +4,7 @@ import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.util.List;
 
-/// What messages from outside and the passing of time mean to the [waits][Wait] of a saga.
+/// Applies signals and timeouts to the [waits][Wait] of a saga.
 ///
 /// Lives for one call; not thread-safe.
 final class WaitStepHandler<D> {

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/// Between values and the columns of `saga_instance`.
+/// Converts between values and the columns of `saga_instance`.
 final class SagaColumns {
     static final String SAGA = "saga_id, type, version, outline, business_key, data, state, traceparent, updated_at";
     static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";

@@ -239,7 +239,7 @@ public final class SagaStore {
                 .update();
     }
 
-    /// Puts off a due saga whose turn failed: by a second, and twice as long each time, up to five minutes.
+    /// Puts off a due saga whose transaction failed: by a second, and twice as long each time, up to five minutes.
     public void putOff(UUID sagaId, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_instance SET failed_turns = failed_turns + 1,

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The column `state`. Stored sagas have this shape, so fields may only be added.
+/// Writes and reads the JSON of the column `state`. Stored sagas have this shape, so fields may only be added.
 ///
 /// @param awaiting  the most urgent of the awaited commands; null when the saga has ended
 /// @param alongside the other awaited commands

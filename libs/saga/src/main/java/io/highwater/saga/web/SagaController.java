@@ -39,8 +39,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/// Looking at sagas, and acting on them. Each action needs a reason and ends up in the saga's timeline; it is answered
-/// with the saga as it is then.
+/// Serves the REST endpoints with which operators find sagas and act on them. Each action needs a reason and ends up in
+/// the saga's timeline; it is answered with the saga as it is then.
 ///
 /// The exception handlers are this controller's own. What Spring cannot read at all is left to the application's.
 @RestController

@@ -3,7 +3,7 @@ package io.highwater.saga.web;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import java.util.UUID;
 
-/// What a saga knows.
+/// The data of a saga.
 ///
 /// @param data its JSON as it is stored, before any migration
 record SagaDataResource(UUID sagaId, @JsonRawValue Object data) {}

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param wakeAt      when it acts by itself; absent while it only waits for others
 /// @param traceId     trace in which it started; empty when it was not traced
 /// @param awaiting    the command whose reply is awaited, the most urgent of several; absent when the saga has ended
-/// @param alongside   the other awaited commands, where steps run side by side
+/// @param alongside   the other awaited commands, where steps run in parallel
 /// @param signals     the types of the messages that its current and later waits take
 record SagaResource(
         UUID sagaId,

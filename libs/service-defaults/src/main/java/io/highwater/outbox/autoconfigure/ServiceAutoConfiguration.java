@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/// What every service has beside its settings: a clock, scheduling, and patience with its database.
+/// Gives every service a clock, scheduling, and a migration that waits for the database.
 @AutoConfiguration(beforeName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @EnableScheduling
 public final class ServiceAutoConfiguration {

@@ -10,7 +10,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/// What a filter or the servlet itself refused, such as `TRACE`, as a problem like all others.
+/// Answers what a filter or the servlet itself refused, such as `TRACE`, with a problem.
 @Controller
 public final class ErrorProblems implements ErrorController {
     @RequestMapping("${server.error.path:${error.path:/error}}")

@@ -14,8 +14,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the servlet container refuses before any controller sees it, such as `/orders/%00`, as a problem like all
-/// others.
+/// Answers what the servlet container refuses before any controller sees it, such as `/orders/%00`, with a problem.
 public final class ProblemReport extends ErrorReportValve {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemReport.class);
 

@@ -27,8 +27,8 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
-/// What went wrong with a request, as `application/problem+json`; `violations` lists the fields at fault. A service
-/// that has more to say adds an advice of its own, of any higher precedence.
+/// Answers failed requests with `application/problem+json`; `violations` lists the fields at fault. A service that has
+/// more to say adds an advice of its own, of any higher precedence.
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 public class Problems extends ResponseEntityExceptionHandler {

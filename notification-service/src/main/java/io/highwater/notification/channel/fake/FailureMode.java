@@ -4,7 +4,7 @@ import io.highwater.notification.channel.SendResult;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The ways in which the stand-in can be told to fail.
+/// The ways in which the fake provider can be told to fail.
 public enum FailureMode {
     /// Answers as with HTTP 503.
     UNAVAILABLE,

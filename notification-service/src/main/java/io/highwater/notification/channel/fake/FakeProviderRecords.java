@@ -4,7 +4,7 @@ import io.highwater.notification.channel.ProviderRecords;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/// The two tables of the stand-in, as deliveries see them.
+/// Lets the transactions of deliveries store the fake provider's messages and erase its faults.
 @Component
 class FakeProviderRecords implements ProviderRecords {
     private final SentMessageStore sent;

@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// An order to the stand-in to misbehave. Its three triggers add up; a fault without any only delays.
+/// A failure or a delay that is injected into the fake provider. Its three triggers add up; a fault without any only
+/// delays.
 ///
 /// @param address            the address it is for, or `*` for every one
 /// @param failure            how a struck call ends

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Has the hourly clean-up delete the stand-in's messages when they are as old as the deliveries that it deletes.
+/// Lets the hourly clean-up delete the fake provider's messages at the same age as deliveries.
 @Configuration(proxyBeanMethods = false)
 @DeadLetterWorkerMode
 @EnableConfigurationProperties(MessageRetentionConfiguration.Settings.class)

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Providers as demos and tests see them: how they are to fail, and what the stand-in has sent.
+/// Injects faults into the fake providers and lists their messages, for demos and tests.
 @WorkerMode
 @RestController
 @RequestMapping("/providers/{channel}")

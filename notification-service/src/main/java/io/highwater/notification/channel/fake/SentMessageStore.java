@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What the stand-in has "sent": the provider's own book.
+/// Stores the messages that the fake provider has "sent".
 ///
 /// Thread-safety: any thread.
 public final class SentMessageStore {

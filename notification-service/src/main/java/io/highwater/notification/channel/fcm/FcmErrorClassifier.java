@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/// What the error codes of Firebase Cloud Messaging mean for a message.
+/// Classifies the error codes of Firebase Cloud Messaging.
 ///
 /// Source: firebase.google.com/docs/reference/fcm/rest/v1/ErrorCode
 final class FcmErrorClassifier implements ProviderErrorClassifier {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The SDK's way out: makes each request once; messages go to the address of our settings, requests for access tokens
-/// to the one that the account names.
+/// Makes each request of Firebase's SDK once: messages go to the configured address, requests for access tokens to the
+/// one that the account names.
 final class FcmHttpTransport extends HttpTransport {
     private static final String MESSAGES_HOST = "fcm.googleapis.com";
 

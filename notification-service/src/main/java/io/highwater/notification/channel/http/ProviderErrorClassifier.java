@@ -4,7 +4,7 @@ import io.highwater.notification.channel.SendResult;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What the refusals of one provider mean, by its own documents.
+/// Classifies the error responses of one provider, by its own documents.
 @FunctionalInterface
 public interface ProviderErrorClassifier {
     /// What this one means for the message.

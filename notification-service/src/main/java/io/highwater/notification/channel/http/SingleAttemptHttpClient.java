@@ -10,8 +10,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// What providers' SDKs send their requests with: one request is one attempt. Left to themselves the SDKs repeat what
-/// failed, an SMS after a server's error included; when to try again is the dead letter worker's decision.
+/// Sends the requests of providers' SDKs without retries: one request is one attempt. Left to themselves the SDKs
+/// repeat what failed, an SMS after a server's error included; when to try again is the dead letter worker's decision.
 ///
 /// Thread-safety: any thread.
 public final class SingleAttemptHttpClient {

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// Limits towards each provider, under `highwater.notification.guard`.
 ///
 /// @param concurrentCalls     calls under way per provider
-/// @param callsPerSecond      new calls per provider and second, stand-ins included
+/// @param callsPerSecond      new calls per provider and second, fake providers included
 /// @param defaultCallsPerSecond the same without that setting, for real providers only
 /// @param timeLimit           a call without an answer for so long has an unknown outcome
 /// @param failureRatePercent  share of failed calls at which the circuit opens

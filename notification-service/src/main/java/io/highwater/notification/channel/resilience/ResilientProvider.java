@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.MDC;
 
-/// One provider behind, from the outside in: bulkhead, rate limiter, circuit breaker, time limiter. The breaker lies
-/// outside the time limiter, so that calls that hang count as failed.
+/// Decorates one provider with, from the outside in, a bulkhead, a rate limiter, a circuit breaker and a time limiter.
+/// The breaker lies outside the time limiter, so that calls that hang count as failed.
 ///
 /// Thread-safety: any thread; the call itself runs on another one, so that it can be left behind.
 final class ResilientProvider {

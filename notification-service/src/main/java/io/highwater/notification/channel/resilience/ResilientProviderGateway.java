@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Every channel's provider behind guards of its own, so that a failing one leaves the others alone. Their states are
-/// metrics named after resilience4j's, tagged with the channel.
+/// Gives each channel a [ResilientProvider] of its own, so that a failing provider does not affect the others. Their
+/// states are metrics named after resilience4j's, tagged with the channel.
 @Component
 class ResilientProviderGateway implements ProviderGateway, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ResilientProviderGateway.class);

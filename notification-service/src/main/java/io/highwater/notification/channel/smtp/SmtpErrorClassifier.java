@@ -16,7 +16,7 @@ import org.springframework.mail.MailAuthenticationException;
 import org.springframework.mail.MailException;
 import org.springframework.mail.MailSendException;
 
-/// What the replies of mail servers mean for a message.
+/// Classifies the replies of mail servers.
 ///
 /// | reply | about |
 /// |---|---|

@@ -8,8 +8,8 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What Twilio's error codes mean for a message: those with which it refuses one (`2….`), and those with which it
-/// reports later that it could not deliver one (`3….`).
+/// Classifies Twilio's error codes: those with which it refuses a message (`2….`), and those in a delivery receipt
+/// (`3….`).
 ///
 /// Source: Twilio's error dictionary, www.twilio.com/docs/api/errors
 final class TwilioErrorClassifier implements ProviderErrorClassifier {

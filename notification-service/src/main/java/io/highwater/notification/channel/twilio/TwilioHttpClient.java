@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.hc.core5.http.Header;
 
-/// The SDK's way out: makes each request once, to the address of our settings.
+/// Makes each request of Twilio's SDK once, to the configured address.
 final class TwilioHttpClient extends HttpClient {
     private final URI baseUrl;
     private final SingleAttemptHttpClient call;

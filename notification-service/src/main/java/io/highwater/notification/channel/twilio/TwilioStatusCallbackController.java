@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Hears from Twilio what became of the messages that it took. Only Twilio can sign a report.
+/// Receives Twilio's status callbacks, its delivery receipts. Only Twilio can sign a report.
 ///
 /// Source: www.twilio.com/docs/messaging/guides/track-outbound-message-status
 @WorkerMode

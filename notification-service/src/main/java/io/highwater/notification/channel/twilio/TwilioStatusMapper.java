@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the status of a message means: in the answer to a request, in Twilio's list and in its reports.
+/// Maps the status of a message to a result: in the answer to a request, in Twilio's list and in a delivery receipt.
 ///
 /// Source: www.twilio.com/docs/messaging/guides/outbound-message-status-in-status-callbacks
 final class TwilioStatusMapper {

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mail.javamail.JavaMailSender;
 import tools.jackson.databind.json.JsonMapper;
 
-/// One provider per channel.
+/// Declares one provider for each channel.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ChannelSettings.class, ResilienceSettings.class})
 class ChannelConfiguration {
@@ -59,7 +59,7 @@ class ChannelConfiguration {
         return channel -> new FakeProvider(channel, faults, sent, RandomGenerator.getDefault());
     }
 
-    /// Makes stand-ins.
+    /// Makes fake providers.
     @FunctionalInterface
     interface FakeProviderFactory {
         Provider of(Channel channel);

@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Providers' settings, under `highwater.notification.channels`. E-mail is real once `spring.mail.host` is set.
 ///
-/// @param twilio    credentials for SMS; absent: stand-in
-/// @param fcm       credentials for push; absent: stand-in
+/// @param twilio    credentials for SMS; absent: fake provider
+/// @param fcm       credentials for push; absent: fake provider
 /// @param emailFrom sender of e-mails
-/// @param faults    faults of the stand-ins from the start
+/// @param faults    faults of the fake providers from the start
 @ConfigurationProperties("highwater.notification.channels")
 public record ChannelSettings(
         @Nullable TwilioSettings twilio,

@@ -1,4 +1,4 @@
-/// Chooses each channel's provider: the real one where its credentials are given, else the stand-in.
+/// Chooses each channel's provider: the real one where its credentials are given, else the fake provider.
 @NullMarked
 package io.highwater.notification.channel.wiring;
 

@@ -10,9 +10,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Takes up failed deliveries whose dead letter never arrived: it was put aside on its way, say. Otherwise they would
-/// stay as they are for ever, and all later retries of their user behind them. The letter may still come; it then finds
-/// nothing to do.
+/// Schedules the retry of failed deliveries whose dead letter never arrived, for example because the relay quarantined
+/// it. Otherwise they would stay as they are for ever, and all later retries of their user behind them. The letter may
+/// still come; it then finds nothing to do.
 @Component
 @DeadLetterWorkerMode
 class LostDeadLetterJob {
@@ -28,7 +28,7 @@ class LostDeadLetterJob {
         this.clock = clock;
     }
 
-    /// Does nothing while the database is down; the next look will do.
+    /// Does nothing while the database is down; the next run catches up.
     @Scheduled(fixedDelayString = "${highwater.notification.delivery.lost-scan:30s}")
     void scheduleRetries() {
         try {

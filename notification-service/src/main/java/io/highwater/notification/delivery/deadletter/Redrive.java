@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 
-/// An operator's order to send dead letters on their way again, as kept for good.
+/// The stored record of an operator's request to retry dead letters.
 ///
 /// @param operator      name of the operator
 /// @param reason        why

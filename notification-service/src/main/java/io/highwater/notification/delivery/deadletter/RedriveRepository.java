@@ -5,7 +5,7 @@ import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
 import java.util.List;
 import java.util.UUID;
 
-/// Port: dead letters that are sent on their way again, and the book of it.
+/// Selects the dead letters of a redrive, and stores and lists redrives.
 public interface RedriveRepository {
     /// Finds deliveries, the oldest first, and locks them until the transaction ends.
     List<Candidate> lock(Filter filter, int limit);

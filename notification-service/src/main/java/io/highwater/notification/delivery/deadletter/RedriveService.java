@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: dead letters get as many attempts as a new delivery has. They become due one after the other, so that a
-/// provider that has just recovered is not run over. Each may be redriven a few times only: what fails again and again
-/// needs another remedy.
+/// Redrives dead letters: they get as many attempts as a new delivery has. They become due one after the other, so that
+/// a provider that has just recovered is not run over. Each may be redriven a few times only: what fails again and
+/// again needs another remedy.
 @Service
 public class RedriveService {
     private static final Logger LOG = LoggerFactory.getLogger(RedriveService.class);

@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 import org.springframework.stereotype.Component;
 
-/// Tells what came of each attempt, in the log and in the counter `notification.attempts`.
+/// Logs the outcome of each attempt, and counts it in `notification.attempts`.
 @Component
 public class AttemptLogger {
     private static final Logger LOG = LoggerFactory.getLogger(AttemptLogger.class);

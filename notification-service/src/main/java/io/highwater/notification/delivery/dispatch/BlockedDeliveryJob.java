@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Clears the [DeliveryDispatcher]'s way of deliveries that wait behind another one of their user, in quiet hours or
-/// behind a dead letter. Otherwise each turn would read all of them before it comes to those that it can attempt.
+/// Postpones deliveries that wait behind another one of their user, in quiet hours or behind a dead letter. Otherwise
+/// each cycle would read all of them before it comes to those that it can attempt.
 @Component
 @WorkerMode
 class BlockedDeliveryJob {
@@ -28,7 +28,7 @@ class BlockedDeliveryJob {
         this.clock = clock;
     }
 
-    /// Does nothing while the database is down; the next look will do.
+    /// Does nothing while the database is down; the next run catches up.
     @Scheduled(fixedDelayString = "2s")
     void postpone() {
         var channels = Stream.of(Channel.values()).map(Channel::name).toArray(String[]::new);

@@ -32,12 +32,12 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Keeps the channels moving, turn by turn: leases as much as their guards have room for, and attempts each delivery
-/// on a virtual thread of its own. Channels do not wait for each other, nor users for each other; a user's deliveries
-/// come one at a time, because only the oldest can be leased. What attempts did is stored with the next turn, all of
-/// it at once.
+/// Dispatches due deliveries in cycles: leases as many as the providers have capacity for, and attempts each on a
+/// virtual thread of its own. Channels do not wait for each other, nor users for each other; a user's deliveries come
+/// one at a time, because only the oldest can be leased. What attempts did is stored with the next cycle, all of it at
+/// once.
 ///
-/// A transaction that makes deliveries also leases them, unless a turn is being taken. So a message takes two
+/// A transaction that makes deliveries also leases them, unless a cycle is running. So a message takes two
 /// transactions, and shares them with the messages beside it.
 ///
 /// Thread-safety: all methods from any thread; one at a time leases.
@@ -57,7 +57,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     private final OutageLog outages;
     private final InFlightAttempts inFlight = new InFlightAttempts();
 
-    /// Held from the look at the rooms until the attempts have begun.
+    /// Held from the look at the capacities until the attempts have begun.
     private final ReentrantLock leasing = new ReentrantLock();
 
     private volatile ExecutorService attempts = newThreads();
@@ -163,7 +163,7 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    /// Removes from `open` what needs no further turn. Returns false when the turn has failed.
+    /// Removes from `open` what needs no further cycle. Returns false when the cycle has failed.
     private boolean runCycle(List<PendingOutcome> open) throws InterruptedException {
         try {
             storeAndLease(open);
@@ -213,7 +213,7 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    /// The provider has acted by now, so an outcome is worth some patience: it is kept until the lease ends. After
+    /// The provider has acted by now, so an outcome is kept until the lease ends. After
     /// that the attempt counts as cut off.
     private boolean isGivenUp(PendingOutcome outcome) {
         if (outcome.isTooLate(clock.instant())) {

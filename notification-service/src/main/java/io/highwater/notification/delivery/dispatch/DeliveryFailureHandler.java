@@ -21,8 +21,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/// Announces a delivery where others go on from here, and turns to the user's next channel when this one is of no
-/// use.
+/// Publishes the events of dead-lettered and parked deliveries, and falls back to the user's next channel.
 @Component
 class DeliveryFailureHandler {
     private final DeliveryRepository deliveries;
@@ -79,7 +78,7 @@ class DeliveryFailureHandler {
         }
     }
 
-    /// None when the news has arrived, and none that has a delivery of it already, as after a redrive.
+    /// None when the notification has arrived, and none that has a delivery of it already, as after a redrive.
     private List<Channel> nextChannels(String eventId, Choices choices) {
         var used = deliveries.findChannels(eventId);
         if (used.stream().anyMatch(each -> each.status() == DeliveryStatus.SENT)) {

@@ -14,8 +14,8 @@ import org.slf4j.MDC;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: a provider reports on a message that it took. If it could not deliver it, what follows is the same as if
-/// it had refused the message: another attempt, the user's next channel, or an operator.
+/// Applies a provider's delivery receipt to its delivery. If the provider could not deliver the message, what follows
+/// is the same as if it had refused the message: another attempt, the user's next channel, or an operator.
 @Service
 class DeliveryReceiptHandler implements DeliveryReceiptListener {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryReceiptHandler.class);

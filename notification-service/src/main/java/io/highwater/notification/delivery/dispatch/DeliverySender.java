@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.stereotype.Service;
 
-/// Use case: one attempt of a leased delivery, by the preferences that its user has now. The provider is called outside
-/// of any transaction.
+/// Makes one attempt of a leased delivery, by the preferences that its user has now. The provider is called outside of
+/// any transaction.
 @Service
 class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger(DeliverySender.class);

@@ -8,8 +8,7 @@ import org.slf4j.MDC;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/// Lets work on a delivery belong to the trace and the order of the event that caused it, however much later it
-/// happens.
+/// Runs work on a delivery in the trace and the log context of the event that caused it, however much later.
 @Component
 class DeliveryTracing {
     private final ObjectProvider<Tracer> tracers;

@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Which line of deliveries this process attends to, and how patiently.
+/// Configures the dispatcher of this process, the retry policy, and the retention of deliveries.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeliverySettings.class)
 class DispatchConfiguration {

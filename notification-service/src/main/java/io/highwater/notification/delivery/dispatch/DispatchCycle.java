@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: a turn of the [DeliveryDispatcher]. What attempts did is stored, and what is due is leased for the next
-/// ones: one transaction, however many deliveries there are.
+/// Runs the database work of one cycle of the [DeliveryDispatcher]. What attempts did is stored, and what is due is
+/// leased for the next ones: one transaction, however many deliveries there are.
 @Service
 public class DispatchCycle {
     private final DeliveryRepository deliveries;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// The attempts that run, and the outcomes of those that have ended. Decides when the [DeliveryDispatcher] takes its
-/// next turn.
+/// The attempts that run, and the outcomes of those that have ended. Decides when the [DeliveryDispatcher] runs its
+/// next cycle.
 ///
 /// Thread-safety: any thread.
 final class InFlightAttempts {
@@ -44,7 +44,7 @@ final class InFlightAttempts {
         notifyAll();
     }
 
-    /// Waits until there is a reason for a turn, for `maxWait` at most.
+    /// Waits until there is a reason for a cycle, for `maxWait` at most.
     ///
     /// @return the outcomes since the last call
     synchronized List<PendingOutcome> awaitCycle(Duration maxWait) throws InterruptedException {

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// What came of a leased delivery, on its way into the database.
+/// The outcome of an attempt until it is stored.
 ///
 /// @param leased as it was when it was leased
 /// @param change what it means for the delivery

@@ -12,7 +12,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: the dead letter worker takes a failed delivery into its care.
+/// Schedules the retry of each failed delivery on the dead letter topic.
 @Component
 @DeadLetterWorkerMode
 public class DeadLetterListener {
@@ -24,8 +24,8 @@ public class DeadLetterListener {
         this.deliveries = deliveries;
     }
 
-    /// Harmless for a delivery that was taken up before. PostgreSQL shows a commit to the relay before it shows it to
-    /// others, so the dead letter may be here first: reading for update waits for its transaction.
+    /// Harmless for a delivery whose retry is scheduled already. PostgreSQL shows a commit to the relay before it
+    /// shows it to others, so the dead letter may be here first: reading for update waits for its transaction.
     @KafkaListener(groupId = "notification-dead-letter-worker", topics = Topics.NOTIFICATIONS_DLQ)
     @Transactional
     public void handle(DeliveryFailed failed) {

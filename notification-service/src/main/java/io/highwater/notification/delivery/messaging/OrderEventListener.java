@@ -29,8 +29,8 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Use case: an order event becomes a delivery on each channel that the user wants to hear of it on. Nothing is sent
-/// here; that happens after the commit.
+/// Creates a delivery of each order event on each channel that the user has chosen. Nothing is sent here; that happens
+/// after the commit.
 @Component
 @WorkerMode
 public class OrderEventListener {
@@ -77,7 +77,7 @@ public class OrderEventListener {
         publisher.publishEvent(new DeliveryDueEvent());
     }
 
-    /// Not the envelope's time: an event that is announced again gets a new one.
+    /// Not the envelope's time: an event that is published again gets a new one.
     private static Instant timeOf(OrderEvent event) {
         return switch (event) {
             case OrderPlaced placed -> placed.placedAt();

@@ -10,7 +10,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
-/// What waits for the end of quiet hours that the user has changed is looked at again at once. Should that fail, it
+/// Makes a delivery due at once that waits for the end of quiet hours which the user has changed. Should that fail, it
 /// leaves at the end of the old ones.
 @Component
 class PreferencesChangedListener {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
-/// Use case: the deliveries of an erased user are deleted, also those that wait and the dead letters.
+/// Deletes the deliveries of an erased user, also those that wait and the dead letters.
 @Service
 class UserErasedListener {
     private final DeliveryRepository deliveries;

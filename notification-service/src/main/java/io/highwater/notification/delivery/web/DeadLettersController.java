@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What failed and has not ended well: to look at, and to send on its way again.
+/// Lists and redrives dead letters.
 @WorkerMode
 @RestController
 @RequestMapping("/dlq")

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Past, present and future messages with their recipients.
+/// Lists deliveries with their recipients.
 @WorkerMode
 @RestController
 class NotificationsController {

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// A row per user, whose version the writers take turns on, and one per user and channel.
+/// Stores a versioned row for each user, and one for each user and channel.
 @Repository
 class JdbcPreferenceRepository implements PreferenceRepository {
     private final JdbcClient jdbc;

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What a user wants to hear, and where.
+/// Reads, changes and erases a user's preferences.
 @WorkerMode
 @RestController
 @RequestMapping("/users/{userId}/preferences")

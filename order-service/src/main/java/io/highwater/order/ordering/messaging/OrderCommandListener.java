@@ -12,7 +12,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// What the sagas command. A repeated command is answered again.
+/// Receives the commands of sagas. A repeated command is answered again.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "order-service", topics = Topics.ORDER_COMMANDS)

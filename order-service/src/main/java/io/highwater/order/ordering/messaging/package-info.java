@@ -1,4 +1,4 @@
-/// Orders as seen from the broker.
+/// The Kafka listener and the topics of this service.
 @NullMarked
 package io.highwater.order.ordering.messaging;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `price`.
+/// Reads prices from the table `price`.
 @Repository
 class JdbcPriceRepository implements PriceRepository {
     private final JdbcClient jdbc;

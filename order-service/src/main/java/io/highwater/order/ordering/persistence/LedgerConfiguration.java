@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The orders, as `./highwater reconcile` reads and repairs them.
+/// Declares the ledger through which `./highwater reconcile` reads and repairs orders.
 @Configuration(proxyBeanMethods = false)
 class LedgerConfiguration {
     private static final String ORDERS = """

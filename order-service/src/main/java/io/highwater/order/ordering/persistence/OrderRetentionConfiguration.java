@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Has the hourly clean-up delete orders that were placed long ago and have ended, if the shop wants that.
+/// Configures whether and when the hourly clean-up deletes orders that have ended.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OrderRetentionConfiguration.Settings.class)
 public class OrderRetentionConfiguration {

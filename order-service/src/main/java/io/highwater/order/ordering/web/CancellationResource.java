@@ -5,7 +5,7 @@ import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderStatus;
 import java.time.Instant;
 
-/// What became of the customer's wish to cancel.
+/// The outcome of a customer's request to cancel.
 ///
 /// @param reason in the customer's words; may be empty
 /// @param detail what it means, and what can be done

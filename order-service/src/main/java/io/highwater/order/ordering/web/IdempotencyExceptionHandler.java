@@ -10,7 +10,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/// Idempotency keys' own problem; all others are the starter's.
+/// Answers a reused idempotency key with a problem; the starter handles all other errors.
 @RestControllerAdvice
 @Order(0)
 class IdempotencyExceptionHandler {

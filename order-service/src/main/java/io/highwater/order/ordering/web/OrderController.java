@@ -122,7 +122,7 @@ class OrderController {
         return ResponseEntity.ok().eTag(version(order)).body(OrderResource.of(order));
     }
 
-    /// All that changes about an order is its history and the wish to cancel it.
+    /// All that changes about an order is its history and the request to cancel it.
     private static String version(Order order) {
         return order.history().size() + (order.cancelled().isPresent() ? "c" : "");
     }

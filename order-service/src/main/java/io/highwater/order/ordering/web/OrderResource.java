@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// An order as its customer sees it. `reason` and `detail` say why it, or its return, was rejected, `trackingNumber`
-/// where it is, `cancellation` what became of the wish to cancel it.
+/// where it is, `cancellation` what became of the request to cancel it.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record OrderResource(
         UUID orderId,

@@ -17,8 +17,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/// The streams that customers have open. Any instance may change an order, so the database is asked: once for all
-/// streams, several times a second while there are some.
+/// Keeps the open streams of server-sent events, and sends them the changes of their orders. Any instance may change an
+/// order, so the database is asked: once for all streams, several times a second while there are some.
 @Component
 class OrderStreamRegistry {
     /// Half of the connections that the server takes.
@@ -63,7 +63,7 @@ class OrderStreamRegistry {
             var found = orders.findAllById(watched).stream().collect(toMap(Order::id, Function.identity()));
             streams.forEach(stream -> update(stream, found.getOrDefault(stream.order.id(), stream.order)));
         } catch (RuntimeException e) {
-            // Without the database there is no news; the next look will tell.
+            // Without the database nothing is sent; the next poll catches up.
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {
                 throw e;
             }

@@ -14,8 +14,9 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/// An order's way as server-sent events, one for each status it reaches. Ends by itself when nothing is under way any
-/// more; a browser's `EventSource` then asks once more and hears `204 No Content`, which tells it to stop.
+/// Streams the progress of an order as server-sent events, one for each status that it reaches. Ends by itself when
+/// nothing is under way any more; a browser's `EventSource` then asks once more and hears `204 No Content`, which tells
+/// it to stop.
 @RestController
 class StreamController {
     private final OrderRepository orders;

@@ -6,7 +6,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Where this service speaks.
+/// Declares the topics that this service publishes to.
 @Configuration(proxyBeanMethods = false)
 class TopicConfiguration {
     @Bean

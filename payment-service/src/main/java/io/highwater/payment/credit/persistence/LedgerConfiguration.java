@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The payments and credits, as `./highwater reconcile` reads and repairs them.
+/// Declares the ledgers through which `./highwater reconcile` reads and repairs payments and credits.
 @Configuration(proxyBeanMethods = false)
 class LedgerConfiguration {
     private static final String PAYMENTS = "SELECT order_id AS key, * FROM payment";

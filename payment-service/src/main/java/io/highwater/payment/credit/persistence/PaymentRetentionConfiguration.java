@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Has the hourly clean-up delete payments that ended long ago, if the shop wants that. What their customers owe stays.
+/// Configures whether and when the hourly clean-up deletes payments that have ended. What their customers owe stays.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PaymentRetentionConfiguration.Settings.class)
 public class PaymentRetentionConfiguration {

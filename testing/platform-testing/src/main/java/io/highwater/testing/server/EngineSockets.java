@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Where an engine would listen, knocked at: a machine without one is told from one with it in a millisecond and a
-/// sentence.
+/// Probes the sockets on which a Docker engine would listen, so that a machine without one is recognised at once.
 ///
 /// @param environment as of the process
 /// @param home        of the user

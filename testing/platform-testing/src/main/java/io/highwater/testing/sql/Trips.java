@@ -3,7 +3,7 @@ package io.highwater.testing.sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.LinkedHashSet;
 
-/// What a piece of a test costs a service with `highwater.jdbc.metrics`, by the service's own metrics.
+/// Counts the database round trips of a piece of a test, by the metrics of a service with `highwater.jdbc.metrics`.
 ///
 /// @param roundTrips   counted at the socket
 /// @param transactions those that only read included

@@ -3,7 +3,7 @@ package io.highwater.broker.core.raft;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// What a replica must never forget: the newest epoch it knows, its vote there, and the winner.
+/// The durable state of a replica: the newest epoch it knows, its vote there, and the winner.
 ///
 /// @param epoch    from 0
 /// @param leaderId the leader, where known

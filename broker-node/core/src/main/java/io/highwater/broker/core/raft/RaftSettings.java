@@ -1,6 +1,6 @@
 package io.highwater.broker.core.raft;
 
-/// How patient the quorum is; all in milliseconds.
+/// The timeouts of the quorum, in milliseconds.
 ///
 /// @param electionTimeoutMs    how long to wait for the outcome of an election, or for a leader to appear;
 ///                             each wait is drawn between this and its double, and grows with each epoch

@@ -3,7 +3,7 @@ package io.highwater.broker.core.share;
 import io.highwater.broker.core.InvariantViolation;
 import io.highwater.broker.core.share.state.StateBatch;
 
-/// Where one record stands.
+/// The delivery state of one record.
 ///
 /// ```
 ///              acquire           accept

@@ -152,7 +152,7 @@ public final class TierLeader implements TierRole {
         }
         long end = shared.isEmpty() ? log.startOffset() : shared.getLast().endOffset();
         if (end < localStart) {
-            // Without a prehistory, a crash has come between a deletion and its checkpoint.
+            // Without an auxiliary state, a crash has come between a deletion and its checkpoint.
             return localStart <= found.discardedEnd() || (!log.hasAuxState() && others.isEmpty())
                     ? new TierStep.MoveStart(localStart)
                     : blocked(gap(end, localStart, !others.isEmpty()));

@@ -75,7 +75,7 @@ public final class LogRecovery {
         }
         var localStartOffset = Math.max(logStartOffset, segments.first().baseOffset());
         logStartOffset = isTiered ? Math.max(0, logStartOffset) : localStartOffset;
-        // A disk without room for the prehistory may have had none for the checkpoint of the epochs either.
+        // A disk without room for the auxiliary state may have had none for the checkpoint of the epochs either.
         if (logStartOffset < localStartOffset && !RemoteLogAuxState.wasSaved(disk, directory, localStartOffset)) {
             epochs.truncateFromStart(localStartOffset);
         }

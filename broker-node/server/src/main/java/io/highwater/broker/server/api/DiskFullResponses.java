@@ -20,7 +20,7 @@ import io.highwater.broker.protocol.message.UnregisterBrokerResponse;
 import io.highwater.broker.protocol.message.UpdateFeaturesResponse;
 import java.util.List;
 
-/// What the controller's answers become when the disk has no room for the decision behind them: nothing has changed, so
+/// Turns the controller's response into errors when the disk has no room for its decision: nothing has changed, so
 /// every entry that promises a change is refused. Those that were refused anyway keep their reason.
 public final class DiskFullResponses {
     private static final short NONE = ErrorCode.NONE.code();

@@ -19,8 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Wakes one due saga at a time. Instances share the work: a saga that another one has locked, or whose version only
-/// another one has, is passed over. One whose turn fails is put off, so the others do not wait for it.
+/// Processes the passed deadlines of one due saga at a time. Instances share the work: a saga that another one has
+/// locked, or whose version only another one has, is passed over. One whose transaction fails is put off, so the others
+/// do not wait for it.
 ///
 /// Thread-safety: any thread.
 public record DeadlineProcessor(

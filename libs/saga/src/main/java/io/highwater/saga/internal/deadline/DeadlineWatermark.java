@@ -10,9 +10,10 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Up to when deadlines count. A saga must not give up on a reply that came in time and is unread, at whichever
-/// instance. So when a deadline has passed, the ends of the sagas' topics are noted, and it counts once their group
-/// has committed that far. Later messages do not hold it up, and nothing does for longer than `max-deadline-delay`.
+/// Tracks up to which time deadlines may expire. A saga must not give up on a reply that came in time and is unread, at
+/// whichever instance. So when a deadline has passed, the ends of the sagas' topics are noted, and it counts once their
+/// group has committed that far. Later messages do not hold it up, and nothing does for longer than
+/// `max-deadline-delay`.
 ///
 /// Thread-safety: any thread.
 public final class DeadlineWatermark {

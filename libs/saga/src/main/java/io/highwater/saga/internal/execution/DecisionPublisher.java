@@ -14,8 +14,8 @@ import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import org.springframework.context.ApplicationEventPublisher;
 
-/// Where a decision leaves the engine: timeline to the database, commands to the outbox, the end to the application,
-/// and all of it to the log and the counters.
+/// Publishes a decision of the engine: its timeline to the database, its commands to the outbox, the saga's end to the
+/// application, and all of it to the log and the counters.
 public final class DecisionPublisher {
     private final SagaStore store;
     private final Outbox outbox;

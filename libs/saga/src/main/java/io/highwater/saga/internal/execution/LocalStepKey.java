@@ -3,7 +3,7 @@ package io.highwater.saga.internal.execution;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.store.StoredSaga;
 
-/// The action or the compensation of a local step, in all sagas of a type.
+/// Identifies the action or the compensation of a local step, in all sagas of a type.
 public record LocalStepKey(String sagaType, Leg leg, String step) {
     /// That which this saga awaits.
     public static LocalStepKey of(StoredSaga saga) {

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Shows the failures that have rolled a saga's turn back, and with it the turn's own part of the timeline: an
-/// `onReply` or a listener of `SagaEnded` that throws, say.
+/// Records the failures that have rolled a saga's transaction back, and with it its part of the timeline: an `onReply`
+/// or a listener of [SagaEnded] that throws, say.
 ///
 /// Thread-safety: any thread.
 public final class RollbackRecorder {

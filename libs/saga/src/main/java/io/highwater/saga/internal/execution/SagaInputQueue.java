@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives a saga its inputs in their order. One that cannot be given now is parked in the database, and the next turn
-/// of the saga delivers it first. The caller has a transaction.
+/// Delivers the inputs of a saga in their order, and parks those that must wait. One that cannot be given now is parked
+/// in the database, and the next transaction of the saga delivers it first. The caller has a transaction.
 ///
 /// Thread-safety: any thread.
 public final class SagaInputQueue {
@@ -133,7 +133,7 @@ public final class SagaInputQueue {
         return moved;
     }
 
-    /// Runs a part of a turn. What that throws also goes to the timeline, unless it only takes another instance.
+    /// Runs a part of a transaction. What that throws also goes to the timeline, unless it only takes another instance.
     public <T> T notingFailure(StoredSaga saga, String input, Supplier<T> part) {
         try {
             return part.get();

@@ -7,8 +7,8 @@ import io.highwater.saga.store.StoredSaga;
 import java.util.Optional;
 import org.slf4j.MDC;
 
-/// Work that no message brought along, a deadline or an operator, goes on in the trace of the saga it is for, and its
-/// log lines name the saga and its business key.
+/// Runs the work for a deadline or an operator in the trace of its saga, with the saga and its business key in each log
+/// line.
 public final class SagaTracing {
     /// Width of `saga_instance.traceparent`. A header of the standard has 55 characters.
     private static final int MAX_TRACEPARENT_CHARS = 64;

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/// The threads of local steps. Steps take turns, and half of the threads are kept for code that has none, so
-/// code that hangs does not stop the rest.
+/// Queues local steps, and runs them on a limited number of threads. Steps take turns, and half of the threads are kept
+/// for code that has none, so code that hangs does not stop the rest.
 ///
 /// What does not fit in here, or is here at a stop, is due in the database, where `DueSagas`
 /// finds it. Its executor is no bean, which would displace Spring Boot's.

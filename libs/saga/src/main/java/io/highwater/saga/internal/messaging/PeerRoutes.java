@@ -13,8 +13,8 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// What other instances read and this one does not, as during a rolling upgrade. Each instance announces its routes
-/// before it starts a saga.
+/// Tracks the messages that other instances read and this one does not, as during a rolling upgrade. Each instance
+/// announces its routes before it starts a saga.
 ///
 /// Thread-safety: any thread.
 public final class PeerRoutes {

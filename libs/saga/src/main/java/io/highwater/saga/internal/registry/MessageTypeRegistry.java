@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The messages that the definitions of this instance read, by their names on the wire.
+/// Finds the message classes that the definitions of this instance read, by their names on the wire.
 ///
 /// Thread-safety: immutable.
 public final class MessageTypeRegistry {

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// The definitions of an application, by type and version.
+/// Finds the saga definitions of an application by type and version.
 public final class SagaDefinitionRegistry {
     private final Map<String, NavigableMap<Integer, SagaDefinition<?>>> byType = new TreeMap<>();
     private final SagaJson json;

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.BadSqlGrammarException;
 
-/// The check at the start: can every saga that has not ended go on under these definitions?
+/// Checks at the start that every saga that has not ended can go on under these definitions.
 public final class StrandedSagaCheck {
     /// Applications set the level under this name.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.StrandedSagas");

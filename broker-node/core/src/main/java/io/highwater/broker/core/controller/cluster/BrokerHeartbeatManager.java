@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// The brokers that the active controller takes for alive. Time is an argument, in milliseconds of a clock that only
-/// goes forward.
+/// Tracks the sessions of the brokers that the active controller takes for alive. Time is an argument, in milliseconds
+/// of a clock that only goes forward.
 ///
 /// ```
 /// begin ──▶ expected ─────────────silent for the session time-out──┐

@@ -23,7 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Registration, heartbeats, fencing and removal of brokers.
+/// Registers, fences and removes brokers, and answers their heartbeats.
 ///
 /// ```
 ///              register            caught up

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The feature levels that the cluster agrees on. A request is carried out as a whole or not at all.
+/// Changes the feature levels that the cluster agrees on. A request is carried out as a whole or not at all.
 ///
 /// Source: KIP-584, KIP-778.
 public final class FeatureControlManager {

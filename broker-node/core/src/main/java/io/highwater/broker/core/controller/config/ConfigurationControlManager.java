@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Changing configurations: key by key, or all at once.
+/// Changes configurations: key by key, or all at once.
 public final class ConfigurationControlManager {
     private static final byte SET = 0;
     private static final byte DELETE = 1;

@@ -10,7 +10,7 @@ import io.highwater.broker.protocol.wire.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The shortest list of records that folds to an image.
+/// Writes an image as the shortest list of records that rebuilds it, for a snapshot.
 public final class ImageWriter {
     private final List<MetadataRecord> records = new ArrayList<>();
 

@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Folds metadata records into the next image: a mutable copy that lives for one batch.
+/// Replays metadata records into the next image: a mutable copy that lives for one batch.
 ///
 /// Copying is shallow: maps are copied per batch, topics only when a record touches them.
 final class MetadataDelta {

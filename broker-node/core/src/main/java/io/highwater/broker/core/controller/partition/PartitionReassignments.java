@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Moving partitions between brokers. The new replicas are added to the old ones and copy the log; when all of them are
+/// Moves partitions between brokers. The new replicas are added to the old ones and copy the log; when all of them are
 /// in sync, the same change of the ISR removes the old ones ([PartitionChange]).
 ///
 /// Source: KIP-455, KIP-860.

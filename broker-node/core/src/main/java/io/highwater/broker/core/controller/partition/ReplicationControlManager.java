@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// What brokers that come and go mean for all partitions: the leaders and the in-sync replicas. Every method looks at
-/// an image in which the broker has its new state already.
+/// Changes the leaders and the in-sync replicas of all partitions when brokers come and go. Every method looks at an
+/// image in which the broker has its new state already.
 public final class ReplicationControlManager {
     private final Map<String, String> staticConfig;
     private final ReplicaLogReports logs = new ReplicaLogReports();

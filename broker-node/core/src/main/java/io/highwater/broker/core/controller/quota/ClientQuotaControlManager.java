@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Setting and removing quotas. Each entity of a request is decided separately, and is changed as a whole or not at
+/// Sets and removes client quotas. Each entity of a request is decided separately, and is changed as a whole or not at
 /// all.
 public final class ClientQuotaControlManager {
     private ClientQuotaControlManager() {}

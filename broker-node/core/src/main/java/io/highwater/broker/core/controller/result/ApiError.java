@@ -2,8 +2,8 @@ package io.highwater.broker.core.controller.result;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// Why something is not done, and what to do about it. The message may repeat what the client sent, so it is cut to a
-/// length that fits into any answer.
+/// An error code, with a message that says why and what to do. The message may repeat what the client sent, so it is
+/// cut to a length that fits into any answer.
 public record ApiError(ErrorCode error, String message) {
     private static final int LONGEST_MESSAGE = 1_000;
     private static final String ELLIPSIS = "…";

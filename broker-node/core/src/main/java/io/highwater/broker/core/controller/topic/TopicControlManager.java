@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// Creating, deleting and growing topics. The rules for one new topic are in [TopicCreator].
+/// Creates and deletes topics, and adds partitions. The rules for one new topic are in [TopicCreator].
 public final class TopicControlManager {
     /// From this version on a topic can be named by its id.
     private static final short DELETE_BY_ID = 6;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// [Assignor#RANGE].
+/// Computes the assignment of [Assignor#RANGE].
 final class RangeAssignor {
     /// Apache Kafka's order, so that nothing moves when a group goes from one broker to the other.
     private static final Comparator<SubscriptionGroup.Candidate> STATIC_FIRST = Comparator.comparing(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Members with the same subscription. Most groups have one audience.
+/// Members with the same subscription. Most groups have one subscription group.
 ///
 /// @param topics those of the subscription that exist
 public record SubscriptionGroup(Iterable<Topic> topics, List<Candidate> members) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Topics that have the same subscribers, so that any of their partitions can go to any of these.
 ///
-/// @param subscriptionGroups which of all audiences subscribe, by index
+/// @param subscriptionGroups which of all subscription groups subscribe, by index
 record TopicPool(List<Topic> topics, BitSet subscriptionGroups) {
     /// In the order of their first topic's name.
     static List<TopicPool> of(List<SubscriptionGroup> all) {

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.classic;
 
-/// Where a classic group stands in its life. A state holds only what that state knows.
+/// The state of a classic group. A state holds only what that state knows.
 ///
 /// ```
 ///                first member joins                    all joined, or the join deadline passed

@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a ConsumerGroupHeartbeat must look like, whatever its group. The messages are Apache Kafka's.
+/// Checks the fields of a ConsumerGroupHeartbeat, whatever its group. The messages are Apache Kafka's.
 final class HeartbeatValidator {
     /// From this version on the client makes its member id (KIP-1082).
     private static final short CLIENT_MAKES_ID = 1;

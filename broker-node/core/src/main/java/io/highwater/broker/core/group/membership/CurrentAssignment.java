@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// How far one member has come on its way to the target assignment. Immutable.
+/// The epoch and the assignment of one member, while it reconciles with the target assignment. Immutable.
 ///
 /// ```
 ///              the target takes something away

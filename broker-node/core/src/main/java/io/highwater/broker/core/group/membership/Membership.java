@@ -270,7 +270,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
 
     // ---- all records
 
-    /// Writes the roster of a group that the log does not have yet.
+    /// Writes the membership state of a group that the log does not have yet.
     public void writeAll() {
         membershipState.members().forEach(member -> group.log().put(records.details(member.id(), member.details)));
         group.log().put(records.groupEpoch(membershipState.epoch(), membershipState.metadataHash()));
@@ -279,8 +279,8 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         membershipState.members().forEach(member -> setProgress(member, member.progress));
     }
 
-    /// The roster has been replayed. The end of a new leader's log may not be on the other replicas yet, so members are
-    /// answered only after one more record is.
+    /// The membership state has been replayed. The end of a new leader's log may not be on the other replicas yet,
+    /// so members are answered only after one more record is.
     public void onLoaded() {
         for (var memberId : List.copyOf(membershipState.targets().keySet())) {
             if (membershipState.member(memberId).isEmpty()) {

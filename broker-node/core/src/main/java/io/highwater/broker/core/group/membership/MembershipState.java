@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The facts of a membership: what its records say. Changes here write nothing and check nothing, so records can be
-/// replayed in any order. Compaction can make a partition seem to have two holders for a while, for example.
+/// The members, epochs and target assignment of a group, as its records have them. Changes here write nothing and check
+/// nothing, so records can be replayed in any order. Compaction can make a partition seem to have two holders for a
+/// while, for example.
 public final class MembershipState<D extends MemberMetadata, U extends Comparable<U>> {
     /// What a member takes on the heap with its timer, without its details and texts.
     private static final int MEMBER_BYTES = 700;

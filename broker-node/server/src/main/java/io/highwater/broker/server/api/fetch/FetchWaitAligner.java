@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api.fetch;
 
-/// Brings idle consumers into step. A hundred empty answers in a row cost a fraction of a hundred wake-ups, each of
-/// which finds the processor's caches cold.
+/// Aligns the times at which the fetches of idle consumers end. A hundred empty answers in a row cost a fraction of a
+/// hundred wake-ups, each of which finds the processor's caches cold.
 ///
 /// The beat is [#MAX_DELAY_MS] slower than the wait that a consumer asks for. A wait that would end shortly before a
 /// beat ends with it, and any other wait ends on time. So a consumer that is out of step gains on the beat until it is

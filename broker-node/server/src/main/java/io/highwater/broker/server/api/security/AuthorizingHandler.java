@@ -9,7 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// A handler on a secured node. It gets only requests that pass [RequestAuthorization].
+/// Authorizes each request before its handler gets it, on a secured node. It gets only requests that pass
+/// [RequestAuthorization].
 public record AuthorizingHandler<Q extends Message, R extends Message>(Handler<Q, R> handler) implements Handler<Q, R> {
     @Override
     public Api<Q, R> api() {

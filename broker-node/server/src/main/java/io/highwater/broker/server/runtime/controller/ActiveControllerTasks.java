@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the active controller does without being asked: it founds the cluster, notices brokers that fall silent,
-/// and gives leaderships back. Idle while another node leads the quorum.
+/// Runs the active controller's own tasks: it bootstraps the cluster, fences silent brokers, and elects preferred
+/// leaders. Idle while another node leads the quorum.
 ///
 /// Thread-safety: public methods from anywhere; the rest is owned by the controller's shard.
 public final class ActiveControllerTasks implements BrokerLifecycleManager.Decisions {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This broker's place in the cluster: it registers, says that it is alive, and asks to leave.
+/// Registers this broker, sends its heartbeats, and requests its controlled shutdown.
 ///
 /// ```
 /// join ──registered──▶ fenced ──caught up──▶ in service ──leave──▶ others lead ──▶ gone

@@ -42,10 +42,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's share in the controller. Where the node leads the quorum it carries out what the controller
-/// decides: append the records to the metadata log and, once they are committed, fold them into the image that
-/// all handlers read, open or close partitions accordingly, and only then answer. Everywhere else committed records
-/// are folded as they come.
+/// Runs the controller on this node. Where the node leads the quorum it carries out what the controller decides: append
+/// the records to the metadata log and, once they are committed, fold them into the image that all handlers read, open
+/// or close partitions accordingly, and only then answer. Everywhere else committed records are folded as they come.
 ///
 /// Decisions do not wait for one another: each is made on the image that includes those still on their way, and
 /// all that wait share a flush.

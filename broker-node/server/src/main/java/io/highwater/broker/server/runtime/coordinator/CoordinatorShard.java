@@ -2,7 +2,8 @@ package io.highwater.broker.server.runtime.coordinator;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// One coordinator and what it needs from the world. Thread-safety: none; owned by the shard of its partition.
+/// Runs the coordinator of one partition of an internal topic. Thread-safety: none; owned by the shard of its
+/// partition.
 public interface CoordinatorShard {
     /// Begins to read the partition.
     void load();

@@ -36,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One coordinator and what it needs from the world: its partition to append to, the answers it owes, its timers.
+/// Runs one group coordinator: appends to its partition, sends its responses, and keeps its timers.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class GroupCoordinatorShard implements CoordinatorShard {

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// All that looks after the logs of a node.
+/// Runs all background work on the logs of a node.
 public final class LogMaintenance implements AutoCloseable {
     private final CheckpointWriter checkpoints;
     private final PeriodicLogTasks maintenance;

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What has to be done from time to time: dropping old segments, and writing down how far logs are safe, so that a
-/// start after a crash has little to check.
+/// Deletes old segments and writes checkpoints from time to time, so that a start after a crash has little to check.
 ///
 /// Thread-safety: owned by the first shard.
 public final class PeriodicLogTasks {

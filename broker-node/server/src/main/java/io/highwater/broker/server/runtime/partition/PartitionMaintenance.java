@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What keeps one partition small and sound: forgetting producers, deleting records, and looking for damage.
+/// Expires the producers of one partition, deletes its old records, and looks for damage.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionMaintenance {

@@ -101,7 +101,7 @@ public final class PartitionTiering {
         partition.listeners().checkpointDue();
     }
 
-    /// Lets the local log begin at the offset of the prehistory, unless role or settings change meanwhile. A log
+    /// Lets the local log begin at the offset of the auxiliary state, unless role or settings change meanwhile. A log
     /// that does not reach so far must not grow either.
     ///
     /// @param startOffset from where the store has all records before it
@@ -140,8 +140,8 @@ public final class PartitionTiering {
                 });
     }
 
-    /// On a full disk the segments must go before the prehistory can be written. Until it is, a crash is covered as
-    /// with ordinary retention: by the snapshots and the epoch checkpoint.
+    /// On a full disk the segments must go before the auxiliary state can be written. Until it is, a crash is
+    /// covered as with ordinary retention: by the snapshots and the epoch checkpoint.
     private CompletionStage<Void> makeRoomFirst(RemoteLogAuxState auxState, long startOffset) {
         LogTiering tiering = log.tiering();
         try {

@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import java.util.concurrent.CompletionStage;
 
-/// How a leader makes sure that the coordinator of a transaction knows its partition, and will send a marker.
+/// Makes sure for a leader that the coordinator of a transaction knows its partition, and will send a marker.
 public interface TransactionVerifier {
     /// The protocol that the producer speaks.
     TransactionVersion version();

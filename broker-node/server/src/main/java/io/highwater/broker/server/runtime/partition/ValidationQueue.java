@@ -12,10 +12,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Where batches of producers are judged before they go to the log of their partition, in the order in which
-/// they came. Nearly all are judged at once on the shard. One that needs another codec, or grows a lot when it
-/// is decompressed, goes to a background thread, and those behind it queue up: a producer's sequence
-/// must not be overtaken.
+/// Validates the batches of producers before they go to the log of their partition, in the order in which they came.
+/// Nearly all are judged at once on the shard. One that needs another codec, or grows a lot when it is decompressed,
+/// goes to a background thread, and those behind it queue up: a producer's sequence must not be overtaken.
 ///
 /// How many wait is bounded by the requests that the connections may have in flight.
 ///

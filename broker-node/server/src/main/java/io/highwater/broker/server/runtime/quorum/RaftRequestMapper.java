@@ -32,8 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What this replica asks others, as Kafka's messages, and what their answers mean. [RaftRequestHandler] is the other
-/// side.
+/// Maps this replica's requests to Kafka's messages, and their responses back. [RaftRequestHandler] is the other side.
 final class RaftRequestMapper {
     /// Most records that a fetch asks for.
     private static final int MAX_BYTES = 8 * 1024 * 1024;

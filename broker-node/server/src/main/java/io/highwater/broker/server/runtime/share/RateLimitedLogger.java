@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Warnings about what is tried again and again, perhaps for a thousand groups: one in ten seconds is logged.
+/// Logs one warning in ten seconds about what is retried, perhaps for a thousand groups.
 ///
 /// Thread-safety: any thread.
 final class RateLimitedLogger {

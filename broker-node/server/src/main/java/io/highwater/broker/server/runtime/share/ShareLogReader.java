@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/// One look at a log for a share fetch. It reads the headers of batches and offers their offsets to the share
-/// partition. The records stay in the file.
+/// Reads a log once for a share fetch. It reads the headers of batches and offers their offsets to the share partition.
+/// The records stay in the file.
 ///
 /// Thread-safety: none; on the partition's shard.
 final class ShareLogReader {

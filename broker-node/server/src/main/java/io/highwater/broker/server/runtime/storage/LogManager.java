@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What lies in the log directories of the node. Prepares empty directories by itself: there is no separate step to
-/// format them.
+/// Finds, opens and deletes the logs in the log directories of the node. Prepares empty directories by itself: there is
+/// no separate step to format them.
 ///
 /// A map of this file: opening, logs, moving, what must go, checkpoints, plain facts. [LogDirectories] knows which
 /// directories can be used and whose they are.

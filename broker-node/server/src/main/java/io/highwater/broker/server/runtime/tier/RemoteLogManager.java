@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 
-/// Tiered storage of one node. Besides serving its partitions, it checks the store at intervals and removes deleted
-/// topics from it. The node starts whether the store answers or not, and takes writes after a [StoreWait].
+/// Runs the tiered storage of one node. Besides serving its partitions, it checks the store at intervals and removes
+/// deleted topics from it. The node starts whether the store answers or not, and takes writes after a [StoreWait].
 ///
 /// Thread-safety: any thread.
 public final class RemoteLogManager implements AutoCloseable {

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/// Brings the questions of this node's leaders to transaction coordinators, here or on other nodes.
+/// Sends the requests of this node's leaders to transaction coordinators, here or on other nodes.
 ///
 /// Thread-safety: any shard.
 public final class AddPartitionsToTxnManager {

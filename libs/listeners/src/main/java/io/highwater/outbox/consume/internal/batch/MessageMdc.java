@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import org.slf4j.MDC;
 
-/// What each log line says about the message that its thread is handling.
+/// Puts the message that a thread is handling into the MDC, for each log line.
 ///
 /// @param fields      of the payload, where it has them
 /// @param correlation the key of the correlation id, unless a field has that name

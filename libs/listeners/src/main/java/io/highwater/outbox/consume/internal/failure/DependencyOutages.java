@@ -17,7 +17,7 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
 
-/// Outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
+/// Tracks outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
 /// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
 ///
 /// Thread-safety: [#down] and [#up] by the consumer's own thread; the rest by any.

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.RetryListener;
 
-/// Tells the person on call what the error handler decided.
+/// Logs the decisions of the error handler.
 public final class FailureLogger implements RetryListener {
     private static final Logger LOG = LoggerFactory.getLogger(FailureLogger.class);
 

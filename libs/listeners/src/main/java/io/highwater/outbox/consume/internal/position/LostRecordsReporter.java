@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells of each [Loss]: in the log, in the counter `highwater.consumer.lost.offsets`, and for a day in health.
+/// Reports each [Loss]: in the log, in the counter `highwater.consumer.lost.offsets`, and for a day in health.
 ///
 /// Thread-safety: any thread.
 public final class LostRecordsReporter {

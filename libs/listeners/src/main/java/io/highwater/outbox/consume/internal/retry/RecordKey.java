@@ -5,7 +5,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// What stays in order. The records of a partition that have no key count as one key.
+/// Identifies the records that must stay in order. The records of a partition that have no key count as one key.
 public record RecordKey(TopicPartition partition, @Nullable Object key) {
     public static RecordKey of(ConsumerRecord<?, ?> record) {
         return new RecordKey(

@@ -14,8 +14,8 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// What a service does with its topics and groups, asked for before it does it: a consumer that is
-/// refused says so in the middle of its work, and again and again.
+/// Checks beforehand that a service may use its topics and groups: a refused consumer would say so in the middle of its
+/// work, again and again.
 ///
 /// @param topics those that it reads. It writes only their dead letters: the relay writes what is in its outbox
 public record AclCheck(List<String> topics, List<String> groups) {
