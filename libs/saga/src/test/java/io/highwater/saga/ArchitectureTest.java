@@ -2,6 +2,7 @@ package io.highwater.saga;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -38,5 +39,17 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
                 .check(engine);
+    }
+
+    @Test
+    void theInternalPackagesHaveNoCycles() {
+        var internal = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("io.highwater.saga.internal");
+
+        slices().matching("io.highwater.saga.internal.(*)")
+                .should()
+                .beFreeOfCycles()
+                .check(internal);
     }
 }

@@ -100,6 +100,16 @@ class SagaStepsIT {
         assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Cancelled());
     }
 
+    @Test
+    @SuppressWarnings("deprecation")
+    void carryOutSharesItsStepsWithExecuteOnce() {
+        inOneBatch(() -> steps.carryOut(saga, "book", HotelReply.class, () -> new Booked(++bookings)), this::book);
+
+        assertThat(sent)
+                .extracting(OutboxMessage::topic, OutboxMessage::payload)
+                .containsExactly(tuple("saga_replies", new Booked(1)), tuple("trip_replies", new Booked(1)));
+    }
+
     private void book() {
         steps.executeOnce("trip_replies", saga, "book", HotelReply.class, () -> new Booked(++bookings));
     }
