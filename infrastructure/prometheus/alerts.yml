@@ -164,7 +164,7 @@ groups:
           summary: "no rows flow from the outbox of {{ $labels.source }}"
           look: "docs/operations.md, The relay waits"
 
-      # A heal at the start of the relay comes before the first scrape, which increase() does not see.
+      # A backfill at the start of the relay comes before the first scrape, which increase() does not see.
       - alert: RelayHealed
         expr: increase(highwater_relay_heals_total[1h]) > 0 or (highwater_relay_heals_total > 0 unless highwater_relay_heals_total offset 1h)
         labels: {severity: warning}

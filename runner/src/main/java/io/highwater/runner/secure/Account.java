@@ -18,9 +18,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// What one process may do. Its name is also that of its Kafka user and of its consumer group.
-/// It may write the dead letters of the topics that it reads. It may create the topics of its
-/// outbox, and only the relay
-/// may write them.
+/// It may write the dead letters of the topics that it reads. It may create the topics of its outbox, and only the
+/// relay may write them.
 record Account(ServiceDefinition service) {
     static List<Account> all() {
         return ServiceCatalog.current().services().stream().map(Account::new).toList();

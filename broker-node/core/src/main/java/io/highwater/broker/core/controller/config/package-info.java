@@ -1,5 +1,5 @@
-/// Where the value of a setting comes from, and which source counts. The settings themselves are defined in
-/// [io.highwater.broker.settings].
+/// Validates, changes and describes configurations, and finds the source that counts. The settings themselves are
+/// defined in [io.highwater.broker.settings].
 @NullMarked
 package io.highwater.broker.core.controller.config;
 
