@@ -16,11 +16,11 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Refuses the requests of other sites. It replaces the services' filter of this name: a browser sends the console's
+/// Refuses the requests of other sites. Its bean name switches the services' filter off: a browser sends the console's
 /// cookie by itself, so the [BrowserRules] apply with tokens too.
 ///
 /// It stands before Spring Security, which a platform without tokens leaves out.
-@Component
+@Component("browserGuard")
 @Order(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1)
 final class CrossSiteRequestFilter extends OncePerRequestFilter {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "

@@ -3,13 +3,19 @@ package io.highwater.console.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.console.settings.ConsoleSettings;
+import io.highwater.rest.BrowserGuardAutoConfiguration;
+import jakarta.servlet.Filter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.MockServletContext;
+import org.springframework.web.context.support.GenericWebApplicationContext;
 
 class CrossSiteRequestFilterTest {
     private final CrossSiteRequestFilter guard = new CrossSiteRequestFilter(
@@ -36,5 +42,21 @@ class CrossSiteRequestFilterTest {
         guard.doFilter(request, response, (_, _) -> response.setStatus(204));
 
         assertThat(response.getStatus()).isEqualTo(status);
+    }
+
+    @Test
+    void itReplacesTheFilterOfTheServices() {
+        try (var context = new GenericWebApplicationContext(new MockServletContext())) {
+            context.registerBean(ConsoleSettings.class, () -> new ConsoleSettings(Duration.ZERO, "", Set.of(), ""));
+            new AnnotatedBeanDefinitionReader(context)
+                    .register(CrossSiteRequestFilter.class, BrowserGuardAutoConfiguration.class);
+            context.refresh();
+
+            assertThat(context.getBeansOfType(BrowserGuardAutoConfiguration.class))
+                    .hasSize(1);
+            assertThat(context.getBeansOfType(Filter.class).values())
+                    .singleElement()
+                    .isInstanceOf(CrossSiteRequestFilter.class);
+        }
     }
 }
