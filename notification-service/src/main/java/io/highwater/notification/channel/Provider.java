@@ -11,7 +11,7 @@ public interface Provider {
     /// The channel served here.
     Channel channel();
 
-    /// Its name, for users and metrics: `twilio`, `fake provider`.
+    /// Its name, for users and metrics: `twilio`, `stand-in`.
     String name();
 
     /// Hands the message over, with its delivery id as idempotency key where the provider takes one.
