@@ -155,7 +155,20 @@ class ArchitectureTest {
 
     @ArchTest
     static void packagesOfTheControllerImportDownwards(JavaClasses all) {
-        requireOrder(all, "io.highwater.broker.core.controller", "config", "security", "");
+        requireOrder(
+                all,
+                "io.highwater.broker.core.controller",
+                "security",
+                "image",
+                "result",
+                "config",
+                "placement",
+                "partition",
+                "topic",
+                "cluster",
+                "quota",
+                "access",
+                "");
     }
 
     @ArchTest
