@@ -69,7 +69,9 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
     /// @throws NoSuchFileException if a module is not built: a baseline without its types would let them go
     static OfferedTypes of(Path checkout) throws IOException {
         var all = classesBelow(checkout.resolve("libs"));
-        all.putAll(classesBelow(checkout.resolve("testing")));
+        if (Files.exists(checkout.resolve("testing"))) { // Earlier releases have it in libs.
+            all.putAll(classesBelow(checkout.resolve("testing")));
+        }
         var open = new ArrayDeque<>(OF_THE_BROKER);
         all.forEach((name, type) -> {
             if (isVisible(type.flags().flagsMask()) && !name.contains("$") && !name.contains("/internal/")) {
