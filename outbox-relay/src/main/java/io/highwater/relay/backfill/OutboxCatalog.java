@@ -50,7 +50,7 @@ final class OutboxCatalog {
         this.connection = connection;
     }
 
-    /// The table and the server as they are now, as [Start#decide] takes them.
+    /// The table and the server as they are now, as [StartMode#decide] takes them.
     Checkpoint identity(long table, CatalogSnapshot snapshot) throws SQLException {
         try (var statement = connection.prepareStatement(IDENTITY);
                 var row = statement.executeQuery()) {

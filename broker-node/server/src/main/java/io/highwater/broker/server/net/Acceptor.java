@@ -23,8 +23,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Admits and sets up the new connections of one listener. Until its handshake and login are done it is a stranger, and
-/// takes only what strangers may. Then it gets a slot and the memory of users, or is closed when there is no slot.
+/// Admits and sets up the new connections of one listener. Until its handshake and login are done, a connection is a
+/// stranger, and takes only what strangers may. Then it gets a slot and the memory of users, or is closed when there is
+/// no slot.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 final class Acceptor extends ChannelInitializer<Channel> {
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Delivers the inputs of a saga in their order, and parks those that must wait. One that cannot be given now is parked
+/// Delivers the inputs of a saga in their order. One that cannot be given now is parked
 /// in the database, and the next transaction of the saga delivers it first. The caller has a transaction.
 ///
 /// Thread-safety: any thread.
