@@ -316,6 +316,11 @@ public final class QuorumController implements QuorumListener {
                 // Some callers are on this shard already and expect an answer, not an exception.
                 return CompletableFuture.failedStage(e);
             }
+            if (!quorum.leads(epoch)) {
+                // The append itself can make the quorum notice that it has lost its majority. The waiting decisions
+                // are given up by then, and this one would never be answered.
+                return CompletableFuture.failedStage(new NotControllerException("this node has just lost the quorum"));
+            }
             commits.add(with, () -> answer.complete(result.response()), answer);
             return answer;
         });

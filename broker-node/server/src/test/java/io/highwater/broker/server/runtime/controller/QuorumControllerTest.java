@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.core.controller.config.ControllerSettings;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.core.raft.RaftSettings;
 import io.highwater.broker.core.raft.ReplicaKey;
 import io.highwater.broker.core.raft.Voter;
@@ -11,10 +13,14 @@ import io.highwater.broker.core.raft.VoterSet;
 import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.BrokerHeartbeatRequest;
 import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
 import io.highwater.broker.protocol.message.BrokerRegistrationRequest;
 import io.highwater.broker.protocol.message.BrokerRegistrationResponse;
+import io.highwater.broker.protocol.message.VoteRequest;
+import io.highwater.broker.protocol.message.VoteResponse;
+import io.highwater.broker.protocol.metadata.ProducerIdsRecord;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.TroubledDisk;
 import io.highwater.broker.server.runtime.cluster.MetadataCache;
@@ -28,17 +34,20 @@ import io.highwater.broker.server.runtime.storage.LogManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The only voter of a new cluster. What fails here is tried again or reported, never passed over.
+/// A voter of a new cluster. What fails here is tried again or reported, never passed over.
 class QuorumControllerTest {
     private final ManualShard shard = new ManualShard();
     private final TroubledDisk disk = new TroubledDisk();
@@ -47,16 +56,20 @@ class QuorumControllerTest {
     private QuorumController host;
 
     @BeforeEach
-    void open(@TempDir Path directory) {
+    void openAlone(@TempDir Path directory) {
+        open(directory, List.of());
+    }
+
+    private void open(Path directory, List<Voter> others) {
         storage = LogManager.open(
                 disk, JournalSettings.OFF, List.of(directory), directory, 1, "", () -> "cluster", new SecureRandom());
         var self = new Voter(
                 new ReplicaKey(1, storage.directories().metadataId()),
                 List.of(new Voter.Endpoint("PLAINTEXT", "localhost", 1)));
-        var setup =
-                new QuorumSetup(1, () -> VoterSet.of(List.of(self)), List.of(), RaftSettings.DEFAULT, Long.MAX_VALUE);
+        var voters = VoterSet.of(Stream.concat(Stream.of(self), others.stream()).toList());
+        var setup = new QuorumSetup(1, () -> voters, List.of(), RaftSettings.DEFAULT, Long.MAX_VALUE);
         host = QuorumController.open(
-                shard, new InlineBackground(), storage, metadata, new NoPeers(), setup, new Random(7));
+                shard, new InlineBackground(), storage, metadata, new VotingPeers(), setup, new Random(7));
         new ActiveControllerTasks(1, shard, host, new Controller(ControllerSettings.DEFAULTS, new Random(7)));
     }
 
@@ -113,6 +126,29 @@ class QuorumControllerTest {
         assertThat(left).isDone();
     }
 
+    @Test
+    void aDecisionFailsWhenItsOwnAppendEndsTheLeadership(@TempDir Path directory) {
+        close();
+        open(
+                directory,
+                List.of(new Voter(
+                        new ReplicaKey(2, new Uuid(2, 2)), List.of(new Voter.Endpoint("PLAINTEXT", "localhost", 2)))));
+        host.start(_ -> CompletableFuture.completedFuture(null));
+        shard.runFor(1_200);
+        assertThat(host.isActive()).isTrue();
+
+        var decided = host.decide(_ -> {
+            shard.block(60_000);
+            return new ControllerResult<>(List.of(MetadataRecord.of(new ProducerIdsRecord().nextProducerId(1_000))), 0);
+        });
+
+        assertThat(host.isActive()).isFalse();
+        assertThat(decided)
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(NotControllerException.class);
+    }
+
     private BrokerLifecycleManager memberInService(BrokerLifecycleManager.Decisions controller) {
         var member = new BrokerLifecycleManager(
                 shard,
@@ -144,10 +180,21 @@ class QuorumControllerTest {
         }
     }
 
-    private static final class NoPeers implements Peers {
+    /// They grant each vote, and answer nothing else.
+    private static final class VotingPeers implements Peers {
         @Override
+        @SuppressWarnings("unchecked")
         public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
-            return new CompletableFuture<>();
+            if (!(request.body() instanceof VoteRequest vote)) {
+                return new CompletableFuture<>();
+            }
+            int epoch = vote.topics().getFirst().partitions().getFirst().replicaEpoch();
+            var granted = new VoteResponse.PartitionData()
+                    .leaderId(-1)
+                    .leaderEpoch(epoch)
+                    .voteGranted(true);
+            var topic = new VoteResponse.TopicData().partitions(List.of(granted));
+            return CompletableFuture.completedFuture((R) new VoteResponse().topics(List.of(topic)));
         }
 
         @Override

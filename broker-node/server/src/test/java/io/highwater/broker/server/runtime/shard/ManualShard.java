@@ -51,6 +51,11 @@ public final class ManualShard implements Shard {
         clockErrorMs -= ms;
     }
 
+    /// Time passes within one task, so no timer runs.
+    public void block(long ms) {
+        nowMs += ms;
+    }
+
     public int timers() {
         return scheduled.size();
     }
