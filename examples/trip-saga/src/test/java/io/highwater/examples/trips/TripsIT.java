@@ -45,7 +45,9 @@ class TripsIT {
         String early;
         String earlyWithoutHotel;
         try (var first = startWithout(
-                "tripVersion2", "tripVersion3", "partners")) { // The partners are down, so the sagas stay running.
+                "tripVersion2",
+                "tripVersion3",
+                "participantListener")) { // The partners are down, so the sagas stay running.
             early = book(first, "Lisbon", 90_000);
             earlyWithoutHotel = book(first, "Antarctica", 90_000);
         }
