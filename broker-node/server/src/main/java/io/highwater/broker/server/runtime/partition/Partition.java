@@ -167,7 +167,7 @@ public final class Partition {
         return throttling;
     }
 
-    /// Who is told of its faults and due checkpoints.
+    /// The listeners for its faults and due checkpoints.
     public PartitionListeners listeners() {
         return listeners;
     }
