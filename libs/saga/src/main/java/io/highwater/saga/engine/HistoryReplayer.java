@@ -25,9 +25,9 @@ final class HistoryReplayer<D> {
     /// Sends only the commands that still lack a reply. The timeline gets `note`, and the end if it is reached.
     Moved run(TimelineEntry note) {
         new SagaEventHandler<>(decision).begin();
-        var continuesOnTimeout = true;
-        while (continuesOnTimeout && !decision.awaited().isEmpty()) {
-            continuesOnTimeout = advance();
+        var hasAdvanced = true;
+        while (hasAdvanced && !decision.awaited().isEmpty()) {
+            hasAdvanced = advance();
         }
         var moved = decision.moved();
         var open = moved.state().awaitedCommands(decision.saga().id());
