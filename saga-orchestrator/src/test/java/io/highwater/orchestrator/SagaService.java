@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.context.WebApplicationContext;
@@ -69,6 +70,8 @@ final class SagaService implements AutoCloseable {
                         "--highwater.saga.order.undecided.attempts=2",
                         "--highwater.saga.order.must-succeed.first=10s",
                         "--highwater.saga.order.must-succeed.attempts=3");
+        // The first periodic scan would lock rows that the test's scan then skips.
+        context.getBean("highwaterSagaDeadlines", Lifecycle.class).stop();
         return new SagaService(context);
     }
 

@@ -32,6 +32,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -69,7 +70,13 @@ abstract class BareApplication {
                 .build();
     }
 
+    /// Only the test scans. The library's first scan begins with the application, and would lock rows that the
+    /// test's scan then skips.
     WebApplicationContextRunner application(SagaDefinition<?>... definitions) {
+        return withPeriodicScans(definitions).withBean(ScanStopper.class);
+    }
+
+    WebApplicationContextRunner withPeriodicScans(SagaDefinition<?>... definitions) {
         var application = new WebApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         DataSourceAutoConfiguration.class,
@@ -93,6 +100,15 @@ abstract class BareApplication {
             application = application.withBean("definition" + index, SagaDefinition.class, () -> definition);
         }
         return application;
+    }
+
+    record ScanStopper() {
+        @EventListener
+        void on(ContextRefreshedEvent started) {
+            started.getApplicationContext()
+                    .getBean("highwaterSagaDeadlines", PeriodicTask.class)
+                    .stop();
+        }
     }
 
     record Ends(List<SagaEnded> heard) {

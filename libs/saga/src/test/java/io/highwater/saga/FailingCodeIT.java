@@ -206,7 +206,7 @@ class FailingCodeIT extends BareApplication {
     }
 
     private WebApplicationContextRunner scanning(SagaDefinition<?>... definitions) {
-        return application(definitions)
+        return withPeriodicScans(definitions)
                 .withPropertyValues(
                         "highwater.saga.scan-interval=20ms",
                         "highwater.saga.grace=0",
