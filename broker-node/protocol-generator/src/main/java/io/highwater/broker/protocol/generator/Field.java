@@ -11,6 +11,7 @@ import java.util.List;
 /// @param flexibleVersions where its length is compact, if that differs from the message; otherwise all versions
 /// @param defaultValue     as written, empty for none
 /// @param ignorable        whether it may be dropped silently in versions without it
+/// @param entityType       what the value names, such as `topicName`; empty if the specification does not say
 /// @param fields           of the struct that it defines, empty if it defines none
 record Field(
         String name,
@@ -22,6 +23,7 @@ record Field(
         int tag,
         String defaultValue,
         boolean ignorable,
+        String entityType,
         String about,
         List<Field> fields) {
     Field {
@@ -31,6 +33,15 @@ record Field(
     /// The name of the Java property.
     String property() {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+
+    boolean isTopicName() {
+        return entityType.equals("topicName");
+    }
+
+    /// Whether it holds names that belong to the client's namespace.
+    boolean isName() {
+        return isTopicName() || entityType.equals("groupId") || entityType.equals("transactionalId");
     }
 
     boolean isNullable() {

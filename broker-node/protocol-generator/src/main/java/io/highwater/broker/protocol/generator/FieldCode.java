@@ -151,9 +151,16 @@ final class FieldCode {
     }
 
     private String readSimple(Simple type) {
-        var plain = "in.read" + type.methodSuffix() + "(" + (type.hasLength() ? flexible : "") + ")";
-        var nullable = "in.readNullable" + type.methodSuffix() + "(" + flexible + ")";
+        var plain = "in.read" + readSuffix(type) + "(" + (type.hasLength() ? flexible : "") + ")";
+        var nullable = "in.readNullable" + readSuffix(type) + "(" + flexible + ")";
         return choose(nullable, plain);
+    }
+
+    private String readSuffix(Simple type) {
+        if (type == Simple.STRING && field.isName()) {
+            return field.isTopicName() ? "TopicName" : "Name";
+        }
+        return type.methodSuffix();
     }
 
     /// Picks between the nullable and the other form by version.
@@ -196,7 +203,7 @@ final class FieldCode {
 
     private String readElement(Type element) {
         return switch (element) {
-            case Simple simple -> "in.read" + simple.methodSuffix() + "(" + (simple.hasLength() ? flexible : "") + ")";
+            case Simple simple -> "in.read" + readSuffix(simple) + "(" + (simple.hasLength() ? flexible : "") + ")";
             case Struct struct -> "new " + struct.name() + "(in, version)";
             case Array _ -> throw new IllegalStateException(owner + "." + field.name() + " is an array of arrays");
         };
@@ -225,8 +232,14 @@ final class FieldCode {
     }
 
     private String writeSimple(Simple type, String value) {
-        var method = field.name().endsWith("ErrorMessage") ? "ErrorMessage" : type.methodSuffix();
-        return "out.write%s(%s%s);".formatted(method, value, type.hasLength() ? ", " + flexible : "");
+        return "out.write%s(%s%s);".formatted(writeSuffix(type), value, type.hasLength() ? ", " + flexible : "");
+    }
+
+    private String writeSuffix(Simple type) {
+        if (type == Simple.STRING && field.isName()) {
+            return "Name";
+        }
+        return field.name().endsWith("ErrorMessage") ? "ErrorMessage" : type.methodSuffix();
     }
 
     /// A nullable struct has a marker before it; tagged and other fields have different ones.

@@ -74,6 +74,7 @@ final class SpecReader {
                 Integer.parseInt(text(node, "tag", "-1")),
                 text(node, "default", ""),
                 text(node, "ignorable", "false").equals("true"),
+                text(node, "entityType", ""),
                 text(node, "about", ""),
                 fields(node));
     }

@@ -32,6 +32,7 @@ public final class MessageReader {
     private final ByteBuf in;
     private final int start;
     private final LongConsumer scale;
+    private final Namespace namespace;
     private long unreported;
 
     /// For bytes whose weight does not matter.
@@ -41,9 +42,15 @@ public final class MessageReader {
 
     /// @param scale hears of memory in bytes before it is taken, in steps of at least 1 KiB; it throws to refuse
     public MessageReader(ByteBuf in, LongConsumer scale) {
+        this(in, scale, Namespace.ROOT);
+    }
+
+    /// As above, for a client whose names are stored in a namespace.
+    public MessageReader(ByteBuf in, LongConsumer scale, Namespace namespace) {
         this.in = in;
         this.start = in.readerIndex();
         this.scale = scale;
+        this.namespace = namespace;
     }
 
     /// How many bytes have not been read yet.
@@ -122,6 +129,26 @@ public final class MessageReader {
     public @Nullable String readNullableString(boolean compact) {
         var length = readLength("string", compact, true);
         return length < 0 ? null : decode(length);
+    }
+
+    /// In its stored form.
+    public String readTopicName(boolean compact) {
+        return namespace.qualifyTopic(readString(compact));
+    }
+
+    public @Nullable String readNullableTopicName(boolean compact) {
+        var name = readNullableString(compact);
+        return name == null ? null : namespace.qualifyTopic(name);
+    }
+
+    /// A group id or a transactional id, in its stored form.
+    public String readName(boolean compact) {
+        return namespace.qualify(readString(compact));
+    }
+
+    public @Nullable String readNullableName(boolean compact) {
+        var name = readNullableString(compact);
+        return name == null ? null : namespace.qualify(name);
     }
 
     public byte[] readBytes(boolean compact) {

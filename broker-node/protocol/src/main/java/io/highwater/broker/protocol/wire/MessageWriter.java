@@ -19,6 +19,7 @@ public final class MessageWriter {
 
     private final ByteBuf out;
     private final int start;
+    private final Namespace namespace;
     private final List<Cut> cuts = new ArrayList<>(0);
     private int recordBytes;
 
@@ -26,8 +27,14 @@ public final class MessageWriter {
     private record Cut(int position, Records records) {}
 
     public MessageWriter(ByteBuf out) {
+        this(out, Namespace.ROOT);
+    }
+
+    /// For a client whose names are stored in a namespace.
+    public MessageWriter(ByteBuf out, Namespace namespace) {
         this.out = out;
         this.start = out.writerIndex();
+        this.namespace = namespace;
     }
 
     /// A message behind a number of 16 bits: the form of keys and values in the topics of coordinators.
@@ -115,8 +122,14 @@ public final class MessageWriter {
         ByteBufUtil.reserveAndWriteUtf8(out, value, length);
     }
 
+    /// Writes the client's form of a stored topic name, group id or transactional id.
+    public void writeName(@Nullable String stored, boolean compact) {
+        writeString(stored == null ? null : namespace.unqualify(stored), compact);
+    }
+
     /// A text for people, cut off where it would be too long for a string: it may quote names of the greatest length.
-    public void writeErrorMessage(@Nullable String value, boolean compact) {
+    public void writeErrorMessage(@Nullable String text, boolean compact) {
+        String value = text == null ? null : namespace.unqualifyText(text);
         boolean isTooLong = value != null && ByteBufUtil.utf8Bytes(value) > MAX_SHORT_STRING;
         writeString(value != null && isTooLong ? value.substring(0, MAX_SHORT_STRING / 3) : value, compact);
     }
