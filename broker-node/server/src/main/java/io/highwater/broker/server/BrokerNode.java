@@ -14,6 +14,7 @@ import io.highwater.broker.server.api.Handlers;
 import io.highwater.broker.server.api.ListenerRoles;
 import io.highwater.broker.server.api.RequestDispatcher;
 import io.highwater.broker.server.api.security.AuthorizingHandler;
+import io.highwater.broker.server.api.tenant.TenantHandler;
 import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.gauges.QuorumGauges;
@@ -575,7 +576,7 @@ public final class BrokerNode implements AutoCloseable {
                 settings.tokens(environment.random()),
                 new TokenSecret(config.get(Settings.TOKEN_SECRET))));
         if (config.isSecured()) {
-            handlers.replaceAll(handler -> new AuthorizingHandler<>(handler));
+            handlers.replaceAll(handler -> new TenantHandler<>(new AuthorizingHandler<>(handler)));
         }
         table[0] = new Handlers(handlers);
         return new RequestDispatcher(

@@ -93,7 +93,8 @@ public final class Controller {
 
     private final ClusterControlManager brokers;
     private final BrokerHeartbeatManager sessions;
-    private final Map<String, String> nodeConfig;
+    private final ControllerSettings settings;
+    private final RandomGenerator random;
     private final ReplicationControlManager replicationControl;
     private final List<MetadataRecord> firstUsers;
     private final LeaderRebalanceSchedule balance;
@@ -108,7 +109,8 @@ public final class Controller {
     public Controller(ControllerSettings settings, List<MetadataRecord> firstUsers, RandomGenerator random) {
         this.firstUsers = List.copyOf(firstUsers);
         this.topics = new TopicControlManager(settings, random);
-        this.nodeConfig = settings.staticBrokerConfig();
+        this.settings = settings;
+        this.random = random;
         this.replicationControl = new ReplicationControlManager(settings.staticBrokerConfig());
         this.elections = new LeaderElections(replicationControl);
         this.reassignments = new PartitionReassignments(replicationControl);
@@ -230,7 +232,7 @@ public final class Controller {
     /// @param voters ids of the voters of the quorum
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, Set<Integer> voters, IncrementalAlterConfigsRequest request) {
-        return withElections(image, new ConfigurationControlManager(voters, nodeConfig).alter(image, request));
+        return withElections(image, new ConfigurationControlManager(voters, settings, random).alter(image, request));
     }
 
     /// AlterConfigs: replaces everything that is set for a resource.
@@ -241,7 +243,7 @@ public final class Controller {
     /// As above; also for nodes that are only controllers.
     public ControllerResult<AlterConfigsResponse> alterConfigs(
             MetadataImage image, Set<Integer> voters, AlterConfigsRequest request) {
-        return withElections(image, new ConfigurationControlManager(voters, nodeConfig).replace(image, request));
+        return withElections(image, new ConfigurationControlManager(voters, settings, random).replace(image, request));
     }
 
     /// Which replicas are eligible to lead depends on `min.insync.replicas` and `unclean.leader.election.enable`: what

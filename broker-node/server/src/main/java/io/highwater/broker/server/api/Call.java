@@ -1,14 +1,20 @@
 package io.highwater.broker.server.api;
 
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.wire.Namespace;
 import io.highwater.broker.server.metrics.RequestMetrics;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
+import java.util.Optional;
 
 /// One request as its handler sees it: the client, the version, and where errors are counted.
 ///
@@ -43,14 +49,29 @@ public record Call(
         return rights.allow(operation, type, name);
     }
 
-    /// The name of the user, whose share of the node's tables the request takes.
-    public String user() {
-        return connection.user().name();
+    /// Where the client's names are stored. Requests and responses hold stored names.
+    public Namespace namespace() {
+        return rights.namespace();
+    }
+
+    /// The image without the topics that do not exist for this client, because they are outside its tenant.
+    public MetadataImage visible(MetadataImage image) {
+        return image.withTopicsOf(namespace());
+    }
+
+    /// The name of the [#visible] topic with an id that the client has sent.
+    public Optional<String> topicName(MetadataCache metadata, Uuid id) {
+        return metadata.topicName(id).filter(namespace()::contains);
+    }
+
+    /// Whose share of the node's tables the request takes: the tenant's, or else the user's.
+    public String owner() {
+        return rights.tenant().map(Tenant::owner).orElse(connection.user().name());
     }
 
     /// The caller as quotas know it.
     public ClientQuotaManager.Client client() {
-        return new ClientQuotaManager.Client(user(), clientId);
+        return new ClientQuotaManager.Client(connection.user().name(), clientId);
     }
 
     /// The shard that the response is written on.
@@ -60,7 +81,7 @@ public record Call(
 
     /// The caller as group coordinators want to know it.
     public GroupCoordinatorService.Requester requester() {
-        return new GroupCoordinatorService.Requester(version, clientId, clientHost(), user());
+        return new GroupCoordinatorService.Requester(version, clientId, clientHost(), owner());
     }
 
     /// The address of the client the way Kafka's tools print it.

@@ -4,6 +4,7 @@ import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.ProduceRequest;
 import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.protocol.wire.Namespace;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.netty.buffer.ByteBuf;
@@ -37,7 +38,7 @@ final class FirstBatches {
     /// same hash cost a producer that writes to both a retry at most.
     ///
     /// @param topicHash of its name, or of its id where the request names it so
-    record Producer(int topicHash, int partition, long id, short epoch) {}
+    record Producer(Namespace namespace, int topicHash, int partition, long id, short epoch) {}
 
     private record Refusal(String user, long atMs) {}
 
@@ -47,7 +48,7 @@ final class FirstBatches {
 
     /// The idempotent producer of some records; null for all others.
     static @Nullable Producer producer(
-            ProduceRequest.TopicProduceData topic, int partition, ByteBuf records, short acks) {
+            Namespace namespace, ProduceRequest.TopicProduceData topic, int partition, ByteBuf records, short acks) {
         if (acks != ALL || records.readableBytes() < RecordBatch.HEADER_SIZE) {
             return null;
         }
@@ -56,7 +57,7 @@ final class FirstBatches {
                 ? topic.topicId().hashCode()
                 : topic.name().hashCode();
         return batch.magic() == RecordBatch.MAGIC && batch.hasProducerId()
-                ? new Producer(topicHash, partition, batch.producerId(), batch.producerEpoch())
+                ? new Producer(namespace, topicHash, partition, batch.producerId(), batch.producerEpoch())
                 : null;
     }
 

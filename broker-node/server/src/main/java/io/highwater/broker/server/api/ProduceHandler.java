@@ -4,11 +4,11 @@ import static io.highwater.broker.core.controller.security.AclOperation.WRITE;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 import static io.highwater.broker.core.controller.security.ResourceType.TRANSACTIONAL_ID;
 
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
-import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.ProduceRequest;
 import io.highwater.broker.protocol.message.ProduceResponse;
 import io.highwater.broker.protocol.record.Compression;
@@ -88,7 +88,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
 
     @Override
     public CompletionStage<ProduceResponse> handle(Call call, ProduceRequest request) {
-        List<Target> targets = targets(call.version(), request);
+        List<Target> targets = targets(call, request);
         if (request.acks() < -1 || request.acks() > 1) {
             var refused = AppendOutcome.failed(ErrorCode.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or all");
             return CompletableFuture.completedFuture(
@@ -127,11 +127,13 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         };
     }
 
-    private List<Target> targets(short version, ProduceRequest request) {
+    private List<Target> targets(Call call, ProduceRequest request) {
         var targets = new ArrayList<Target>();
         for (int index = 0; index < request.topicData().size(); index++) {
             ProduceRequest.TopicProduceData topic = request.topicData().get(index);
-            String name = version >= FIRST_VERSION_BY_TOPIC_ID ? nameOf(topic.topicId()) : topic.name();
+            String name = call.version() >= FIRST_VERSION_BY_TOPIC_ID
+                    ? call.topicName(node.metadata(), topic.topicId()).orElse(null)
+                    : topic.name();
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 targets.add(
                         Target.of(index, topic, data, name == null ? null : new TopicPartition(name, data.index())));
@@ -152,10 +154,6 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                 node.traffic().produced(target.partition().topic(), target.bytes(), target.recordCount(), failed);
             }
         }
-    }
-
-    private @Nullable String nameOf(Uuid topicId) {
-        return node.metadata().topicName(topicId).orElse(null);
     }
 
     private Shard owner(Call call, Target target) {
@@ -185,20 +183,24 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             return refused(refusal(denial), onConsumed);
         }
         ByteBuf records = batchOf(target.data());
-        FirstBatches.Producer producer =
-                FirstBatches.producer(target.topic(), target.data().index(), records, request.acks());
+        FirstBatches.Producer producer = FirstBatches.producer(
+                call.namespace(), target.topic(), target.data().index(), records, request.acks());
         if (producer == null || !FirstBatches.areFirst(records)) {
             return store(call, request, target, producer, verifier, onConsumed);
         }
         return firstBatches.note(
                 producer,
-                call.user(),
+                call.owner(),
                 store(call, request, target, null, verifier, onConsumed),
                 call.shard().monotonicMs());
     }
 
     /// @param id null when the topic id is not known here; it may be that of any topic
     private static ErrorCode denial(Call call, @Nullable String transactionalId, @Nullable TopicPartition id) {
+        if (!call.rights().tenant().map(Tenant::isActive).orElse(true)) {
+            // After UNKNOWN_TOPIC_ID, the producer of a deleted tenant would try again until its time is up.
+            return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+        }
         if (id == null) {
             return call.rights().hasOnAny(WRITE, TOPIC) ? ErrorCode.NONE : ErrorCode.UNKNOWN_TOPIC_ID;
         }

@@ -6,6 +6,7 @@ import io.highwater.broker.protocol.message.ResponseHeader;
 import io.highwater.broker.protocol.wire.BufferRecords;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.MessageWriter;
+import io.highwater.broker.protocol.wire.Namespace;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -39,14 +40,21 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
 
     /// A response with its header and its size.
     public static Reply of(ApiKey key, short version, int correlationId, Message response, int throttleMs) {
-        return of(key, version, correlationId, response, throttleMs, Integer.MAX_VALUE);
+        return of(key, version, correlationId, response, throttleMs, Integer.MAX_VALUE, Namespace.ROOT);
     }
 
-    /// As above, in bounded memory.
+    /// As above, in bounded memory and with the names that the clients of a namespace use.
     ///
     /// @throws IndexOutOfBoundsException when the response has more than `maxBytes` without its records
-    static Reply of(ApiKey key, short version, int correlationId, Message response, int throttleMs, int maxBytes) {
-        var writer = new MessageWriter(ByteBufAllocator.DEFAULT.buffer(INITIAL_BYTES, maxBytes));
+    static Reply of(
+            ApiKey key,
+            short version,
+            int correlationId,
+            Message response,
+            int throttleMs,
+            int maxBytes,
+            Namespace namespace) {
+        var writer = new MessageWriter(ByteBufAllocator.DEFAULT.buffer(INITIAL_BYTES, maxBytes), namespace);
         try {
             writer.writeInt(0);
             new ResponseHeader().correlationId(correlationId).write(writer, key.responseHeaderVersion(version));

@@ -93,10 +93,11 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
         int frameBytes = frame.readableBytes();
         ApiKey key = handler.api().key();
         int frameStart = frame.readerIndex();
+        Rights rights = authorizer.rights(connection.user(), connection.address(), key);
         RequestHeader header;
         Q request;
         try {
-            var reader = new MessageReader(frame, scale);
+            var reader = new MessageReader(frame, scale, rights.namespace());
             header = RequestHeader.read(reader, key.requestHeaderVersion(version));
             request = handler.api().reader().read(reader, version);
         } catch (MalformedMessageException e) {
@@ -106,7 +107,6 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
             throw new RefusedRequestException("this listener does not serve that kind of " + key.apiName());
         }
         String clientId = Objects.requireNonNullElse(header.clientId(), "");
-        Rights rights = authorizer.rights(connection.user(), connection.address(), key);
         var call = new Call(connection, key, version, clientId, rights, metrics, releaseFrame, scale);
         if (handler.isForController(request) && forwarding.isNeeded()) {
             scale.accept(frameBytes);
@@ -191,7 +191,8 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
                     correlationId,
                     response,
                     throttleMs,
-                    call.scale().maxBytes());
+                    call.scale().maxBytes(),
+                    call.namespace());
         } catch (IndexOutOfBoundsException _) {
             throw call.scale().tooLarge();
         }

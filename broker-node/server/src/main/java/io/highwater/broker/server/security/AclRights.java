@@ -1,5 +1,6 @@
 package io.highwater.broker.server.security;
 
+import io.highwater.broker.core.controller.image.TenantsImage;
 import io.highwater.broker.core.controller.security.Acl;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.Acls;
@@ -14,8 +15,15 @@ import java.util.stream.Collectors;
 /// The rights of a client that is no super user.
 ///
 /// @param allowsWithoutAcl whether a resource that no rule covers is open
+/// @param otherTenants     their resources are closed, whatever the rules say
 record AclRights(
-        String principal, InetAddress address, ApiKey api, Acls acls, boolean allowsWithoutAcl, DenialLog denials)
+        String principal,
+        InetAddress address,
+        ApiKey api,
+        Acls acls,
+        boolean allowsWithoutAcl,
+        TenantsImage otherTenants,
+        DenialLog denials)
         implements Rights, Acls.Client {
     @Override
     public boolean isAt(String host) {
@@ -24,9 +32,15 @@ record AclRights(
 
     @Override
     public boolean has(AclOperation operation, ResourceType type, String name) {
-        return acls.decisive(this, operation, type, name)
-                .map(Acl::allows)
-                .orElseGet(() -> allowsWithoutAcl && !acls.cover(type, name));
+        return !isOfOtherTenant(type, name)
+                && acls.decisive(this, operation, type, name)
+                        .map(Acl::allows)
+                        .orElseGet(() -> allowsWithoutAcl && !acls.cover(type, name));
+    }
+
+    @Override
+    public boolean hasByCluster(AclOperation operation, ResourceType type, String name) {
+        return has(operation) && !isOfOtherTenant(type, name);
     }
 
     @Override
@@ -43,13 +57,18 @@ record AclRights(
         return isAllowed;
     }
 
+    private boolean isOfOtherTenant(ResourceType type, String name) {
+        return type.isNamespaced() && otherTenants.containing(name).isPresent();
+    }
+
     /// In Apache Kafka's words, which alert rules look for.
     private String denial(AclOperation operation, ResourceType type, String name) {
         String kind = Arrays.stream(type.name().split("_", -1))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());
-        String rule =
-                acls.decisive(this, operation, type, name).map(Acl::toString).orElse("DefaultDeny");
+        String rule = isOfOtherTenant(type, name)
+                ? "TenantIsolation"
+                : acls.decisive(this, operation, type, name).map(Acl::toString).orElse("DefaultDeny");
         return "Principal = %s is Denied operation = %s from host = %s on resource = %s:LITERAL:%.255s for request = %s based on rule %s"
                 .formatted(principal, operation, address.getHostAddress(), kind, name, api.apiName(), rule);
     }

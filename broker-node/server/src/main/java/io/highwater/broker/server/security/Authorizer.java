@@ -1,12 +1,16 @@
 package io.highwater.broker.server.security;
 
 import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.image.TenantsImage;
+import io.highwater.broker.core.controller.security.Acls;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.logging.DenialLog;
 import io.highwater.broker.settings.Settings;
 import java.net.InetAddress;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,16 +42,31 @@ public final class Authorizer {
 
     /// The rights for one request. Later changes of ACLs do not affect them.
     public Rights rights(Principal principal, InetAddress address, ApiKey api) {
-        if (!isEnabled || superUsers.contains(principal.toString())) {
+        MetadataImage now = image.get();
+        Optional<Tenant.Member> member = member(now, principal);
+        if (member.isEmpty() && (!isEnabled || isSuperUser(principal))) {
             return Rights.ALL;
         }
-        MetadataImage now = image.get();
-        return new AclRights(
-                principal.toString(),
-                address,
-                api,
-                now.security().acls(),
-                allowsWithoutAcl && !now.features().isEmpty(),
-                denials);
+        String user = principal.toString();
+        boolean isOpen = allowsWithoutAcl && !now.features().isEmpty();
+        if (member.isEmpty()) {
+            return new AclRights(user, address, api, now.security().acls(), isOpen, now.tenants(), denials);
+        }
+        return new TenantRights(
+                member.get(),
+                member.get().isAdmin()
+                        ? Rights.ALL
+                        : new AclRights(
+                                user, address, api, member.get().tenant().acls(), isOpen, TenantsImage.EMPTY, denials),
+                new AclRights(user, address, api, Acls.NONE, false, TenantsImage.EMPTY, denials));
+    }
+
+    /// A super user is never in a tenant, so an operator can always undo an assignment.
+    private Optional<Tenant.Member> member(MetadataImage now, Principal principal) {
+        return now.tenants().member(principal.name()).filter(_ -> !isSuperUser(principal));
+    }
+
+    private boolean isSuperUser(Principal principal) {
+        return superUsers.contains(principal.toString());
     }
 }

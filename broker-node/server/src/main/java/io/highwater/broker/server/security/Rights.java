@@ -1,8 +1,11 @@
 package io.highwater.broker.server.security;
 
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.Codes;
 import io.highwater.broker.core.controller.security.ResourceType;
+import io.highwater.broker.protocol.wire.Namespace;
+import java.util.Optional;
 
 /// What the client of one request may do. Any thread may ask.
 public interface Rights {
@@ -12,9 +15,29 @@ public interface Rights {
     /// Asks without a line in the log: for filtering lists, and for the first of two rights that would do.
     boolean has(AclOperation operation, ResourceType type, String name);
 
+    /// Empty for a client outside the tenants.
+    default Optional<Tenant> tenant() {
+        return Optional.empty();
+    }
+
+    /// Whether the client administers its tenant.
+    default boolean isTenantAdmin() {
+        return false;
+    }
+
+    /// Where the client's names are stored. The other methods take stored names.
+    default Namespace namespace() {
+        return Namespace.ROOT;
+    }
+
     /// As [#has], on the cluster.
     default boolean has(AclOperation operation) {
         return has(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    /// Whether a right on the cluster stands in for the right on one topic or group. Not logged.
+    default boolean hasByCluster(AclOperation operation, ResourceType type, String name) {
+        return has(operation);
     }
 
     /// Whether the operation is allowed on some resource of a type.

@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller.access;
 import io.highwater.broker.core.controller.image.Features;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.result.ApiError;
 import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.core.controller.security.Acl;
@@ -24,6 +25,7 @@ import io.highwater.broker.protocol.message.DescribeAclsRequest;
 import io.highwater.broker.protocol.message.DescribeAclsResponse;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
 import io.highwater.broker.protocol.metadata.RemoveAccessControlEntryRecord;
+import io.highwater.broker.protocol.wire.Namespace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,17 +49,22 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
                     .formatted(MetadataRecord.MAX_PER_BATCH, MAX_ACLS));
 
     /// CreateAcls. Creating an ACL that exists succeeds and changes nothing.
-    public ControllerResult<CreateAclsResponse> create(MetadataImage image, CreateAclsRequest request) {
+    ///
+    /// @param namespace that the request's names are in
+    public ControllerResult<CreateAclsResponse> create(
+            MetadataImage image, Namespace namespace, CreateAclsRequest request) {
         var existing = new HashSet<>(image.security().acls().byId().values());
         var records = new ArrayList<MetadataRecord>();
         var response = new CreateAclsResponse();
         for (var creation : request.creations()) {
-            AccessControlEntryRecord record = record(creation);
-            Acl acl = Acl.of(record);
+            Acl wanted = Acl.of(record(creation));
+            Acl acl = wanted.withName(namespace.qualify(creation.resourceName()));
             boolean isFull = records.size() >= MetadataRecord.MAX_PER_BATCH || existing.size() >= MAX_ACLS;
-            Optional<ApiError> refusal = isFull ? Optional.of(TOO_MANY) : check(image, acl);
+            Optional<ApiError> refusal = isFull
+                    ? Optional.of(TOO_MANY)
+                    : check(image, wanted).or(() -> checkTenant(image, namespace, acl, records.size() + 1));
             if (refusal.isEmpty() && existing.add(acl)) {
-                records.add(MetadataRecord.of(record.id(Uuid.random(random))));
+                records.add(MetadataRecord.of(acl.record(Uuid.random(random))));
             }
             var result = new CreateAclsResponse.AclCreationResult();
             refusal.ifPresent(why -> result.errorCode(why.error().code()).errorMessage(why.message()));
@@ -86,6 +93,38 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
         return Optional.ofNullable(problem(acl.pattern()))
                 .or(() -> Optional.ofNullable(problem(acl)))
                 .map(problem -> new ApiError(ErrorCode.INVALID_REQUEST, problem));
+    }
+
+    /// @param added how many ACLs the request would have created with this one
+    private static Optional<ApiError> checkTenant(MetadataImage image, Namespace namespace, Acl acl, long added) {
+        if (namespace.equals(Namespace.ROOT)) {
+            return Optional.empty();
+        }
+        if (!acl.pattern().type().isNamespaced()) {
+            return Optional.of(new ApiError(
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    "A tenant has ACLs for topics, groups and transactional ids only."));
+        }
+        long all = image.security().acls().byId().size() + added;
+        boolean hasRoom = image.tenants()
+                .containing(acl.pattern().name())
+                .filter(tenant ->
+                        tenant.mayHold(MAX_ACLS, all, tenant.acls().byId().size() + added))
+                .isPresent();
+        return hasRoom
+                ? Optional.empty()
+                : Optional.of(new ApiError(
+                        ErrorCode.POLICY_VIOLATION, "The tenant has used its share of the cluster's ACLs."));
+    }
+
+    /// The ACLs of a namespace, under the names that its clients use.
+    private static Acls visible(MetadataImage image, Namespace namespace) {
+        return namespace.equals(Namespace.ROOT)
+                ? image.security().acls()
+                : image.tenants()
+                        .containing(namespace.prefix())
+                        .map(Tenant::acls)
+                        .orElse(Acls.NONE);
     }
 
     private static @Nullable String problem(ResourcePattern pattern) {
@@ -123,11 +162,12 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
     }
 
     /// DeleteAcls. Each filter takes all of its ACLs or none.
-    public static ControllerResult<DeleteAclsResponse> delete(MetadataImage image, DeleteAclsRequest request) {
+    public static ControllerResult<DeleteAclsResponse> delete(
+            MetadataImage image, Namespace namespace, DeleteAclsRequest request) {
         var removed = new ArrayList<Uuid>();
         var response = new DeleteAclsResponse();
         for (var wanted : request.filters()) {
-            response.filterResults().add(delete(image.security().acls(), AclFilter.of(wanted), removed));
+            response.filterResults().add(delete(visible(image, namespace), AclFilter.of(wanted), removed));
         }
         return new ControllerResult<>(
                 removed.stream()
@@ -166,7 +206,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
     }
 
     /// DescribeAcls.
-    public static DescribeAclsResponse describe(MetadataImage image, DescribeAclsRequest request) {
+    public static DescribeAclsResponse describe(MetadataImage image, Namespace namespace, DescribeAclsRequest request) {
         var filter = AclFilter.of(request);
         if (filter.hasUnknownCode()) {
             return new DescribeAclsResponse()
@@ -174,7 +214,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
                     .errorMessage(UNKNOWN_CODE);
         }
         var resources = new LinkedHashMap<ResourcePattern, DescribeAclsResponse.DescribeAclsResource>();
-        for (Acl acl : image.security().acls().byId().values()) {
+        for (Acl acl : visible(image, namespace).byId().values()) {
             if (filter.matches(acl)) {
                 resources
                         .computeIfAbsent(acl.pattern(), AclControlManager::describe)

@@ -78,7 +78,7 @@ public final class ClusterControlManager {
         if (!isSameProcess && sessions.isAlive(request.brokerId())) {
             return refused(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
         }
-        if (!supportsFeatures(image, request)) {
+        if (!supportsFeatures(image, request) || !supportsTenants(image, request)) {
             return refused(ErrorCode.UNSUPPORTED_VERSION);
         }
         var record = record(request);
@@ -149,6 +149,13 @@ public final class ClusterControlManager {
                                 .minSupportedVersion(feature.minSupportedVersion())
                                 .maxSupportedVersion(feature.maxSupportedVersion())));
         return record;
+    }
+
+    /// A broker that does not know tenants would take their users for users of the whole cluster.
+    private static boolean supportsTenants(MetadataImage image, BrokerRegistrationRequest request) {
+        return image.tenants().active().isEmpty()
+                || request.features().stream()
+                        .anyMatch(feature -> feature.name().equals(Features.TENANTS));
     }
 
     /// A broker must be able to run every feature at the level that the cluster has agreed on. What only Apache Kafka

@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller.config;
 import io.highwater.broker.core.controller.config.EffectiveConfig.Value;
 import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.TenantKeys;
 import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.core.controller.image.TopicNames;
 import io.highwater.broker.core.controller.result.ApiError;
@@ -182,6 +183,18 @@ public final class ConfigDescriptions {
         }
     }
 
+    /// One of the [TenantKeys].
+    private record OfTenants(String name, String value) implements Entry {
+        @Override
+        public DescribeConfigsResourceResult describe(DescribeConfigsRequest request) {
+            return new DescribeConfigsResourceResult()
+                    .name(name)
+                    .value(value)
+                    .configSource(ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG.id())
+                    .documentation(null);
+        }
+    }
+
     /// A setting with its value and everything that was set for it.
     private record Known(Setting<?> setting, @Nullable String value, ConfigSource source, List<Value> history)
             implements Entry {
@@ -307,7 +320,7 @@ public final class ConfigDescriptions {
         Stream.of(effective.broker(), effective.allBrokers(), effective.staticBroker())
                 .flatMap(values -> values.keySet().stream())
                 .distinct()
-                .filter(name -> Settings.ofBrokers().find(name).isEmpty())
+                .filter(name -> Settings.ofBrokers().find(name).isEmpty() && !TenantKeys.contains(name))
                 .sorted()
                 .forEach(name -> entries.add(outsideTheTable(name, effective.settings(List.of(name)))));
         return entries;
@@ -325,10 +338,11 @@ public final class ConfigDescriptions {
         image.config(ConfigResource.allBrokers()).forEach((name, text) -> {
             var value = new Value(name, text, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
             var setting = Settings.ofBrokers().find(name);
-            entries.add(
-                    setting.isPresent()
-                            ? new Known(setting.get(), text, value.source(), List.of(value))
-                            : new Foreign(name, List.of(value)));
+            if (setting.isPresent()) {
+                entries.add(new Known(setting.get(), text, value.source(), List.of(value)));
+            } else {
+                entries.add(TenantKeys.contains(name) ? new OfTenants(name, text) : new Foreign(name, List.of(value)));
+            }
         });
         return entries;
     }

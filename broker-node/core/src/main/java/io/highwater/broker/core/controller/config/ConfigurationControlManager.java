@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller.config;
 import io.highwater.broker.core.controller.image.ConfigResource;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.TenantKeys;
 import io.highwater.broker.core.controller.result.ApiError;
 import io.highwater.broker.core.controller.result.ControllerResult;
 import io.highwater.broker.protocol.ErrorCode;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +34,13 @@ public final class ConfigurationControlManager {
 
     private final Set<Integer> controllers;
     private final Map<String, String> node;
+    private final TenantControlManager tenants;
 
     /// @param controllers ids of the voters of the quorum
-    /// @param node        what the controller's configuration sets
-    public ConfigurationControlManager(Set<Integer> controllers, Map<String, String> node) {
-        this.node = node;
+    /// @param random      source of the prefixes of tenants
+    public ConfigurationControlManager(Set<Integer> controllers, ControllerSettings settings, RandomGenerator random) {
+        this.node = settings.staticBrokerConfig();
+        this.tenants = new TenantControlManager(settings, random);
         this.controllers = controllers;
     }
 
@@ -169,7 +173,10 @@ public final class ConfigurationControlManager {
                 return repetition(config.name());
             }
         }
-        image.config(resource).keySet().forEach(name -> values.putIfAbsent(name, null));
+        // A client that replaces the defaults of brokers does not mean to remove the tenants.
+        image.config(resource).keySet().stream()
+                .filter(name -> !TenantKeys.contains(name))
+                .forEach(name -> values.putIfAbsent(name, null));
         return new Change(values, Optional.empty());
     }
 
@@ -209,9 +216,11 @@ public final class ConfigurationControlManager {
                 .or(() -> ConfigurationValidator.checkCordoned(image, resource, change.values()))
                 .or(() -> ConfigurationValidator.checkValues(
                         resource.type(), image.config(resource), change.values(), node))
-                .or(() -> TieringValidator.check(image, resource, change.values(), node));
+                .or(() -> TieringValidator.check(image, resource, change.values(), node))
+                .or(() -> tenants.check(image, resource, change.values()));
         if (refusal.isEmpty()) {
             records.addAll(ConfigurationValidator.records(image, resource, change.values()));
+            records.addAll(tenants.consequences(image, resource, change.values()));
         }
         return refusal;
     }

@@ -75,7 +75,7 @@ public final class ConfigurationValidator {
         if (image.topic(name).isPresent()) {
             return Optional.empty();
         }
-        return TopicNames.problem(name)
+        return TopicNames.problem(name, image.tenants().namespaceOf(name))
                 .map(problem -> new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, problem))
                 .or(() -> refuse(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -304,16 +304,18 @@ public final class ConfigurationValidator {
         var records = new ArrayList<MetadataRecord>();
         for (var value : new TreeMap<>(values).entrySet()) {
             if (!Objects.equals(current.get(value.getKey()), value.getValue())) {
-                records.add(new MetadataRecord(
-                        new ConfigRecord()
-                                .resourceType(resource.type().id())
-                                .resourceName(resource.name())
-                                .name(value.getKey())
-                                .value(value.getValue()),
-                        (short) 0));
+                records.add(record(resource, value.getKey(), value.getValue()));
             }
         }
         return records;
+    }
+
+    static MetadataRecord record(ConfigResource resource, String name, @Nullable String value) {
+        return MetadataRecord.of(new ConfigRecord()
+                .resourceType(resource.type().id())
+                .resourceName(resource.name())
+                .name(name)
+                .value(value));
     }
 
     private static Optional<ApiError> refuse(ErrorCode error, String message) {

@@ -36,6 +36,9 @@ public final class Features {
     /// Only in registrations, never agreed on: the broker reports its logs of partitions without a leader.
     public static final String LOG_REPORTS = "highwater.log.reports";
 
+    /// Only in registrations, too: the broker keeps tenants apart.
+    public static final String TENANTS = "highwater.tenants";
+
     /// From this level on, the metadata has eligible replicas: Apache Kafka 4.0-IV1.
     public static final short WITH_ELIGIBLE_REPLICAS = 23;
 
@@ -74,6 +77,7 @@ public final class Features {
     public static List<BrokerRegistrationRequest.Feature> ofRegistration() {
         var features = new TreeMap<>(SUPPORTED);
         features.put(LOG_REPORTS, new SupportedLevels((short) 0, (short) 1));
+        features.put(TENANTS, new SupportedLevels((short) 0, (short) 1));
         return features.entrySet().stream()
                 .map(feature -> new BrokerRegistrationRequest.Feature()
                         .name(feature.getKey())
@@ -182,6 +186,7 @@ public final class Features {
             }
         }
         common.remove(LOG_REPORTS);
+        common.remove(TENANTS);
         return common;
     }
 

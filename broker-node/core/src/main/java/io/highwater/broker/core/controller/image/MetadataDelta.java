@@ -3,6 +3,7 @@ package io.highwater.broker.core.controller.image;
 import io.highwater.broker.core.InvariantViolation;
 import io.highwater.broker.core.controller.image.BrokerImage.Endpoint;
 import io.highwater.broker.core.controller.image.BrokerImage.SupportedLevels;
+import io.highwater.broker.core.controller.security.Acls;
 import io.highwater.broker.core.controller.security.SecurityImage;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
@@ -54,6 +55,10 @@ final class MetadataDelta {
     private List<TopicImage> deletedBefore = List.of();
     private final SecurityImage security;
     private final List<ApiMessage> securityRecords = new ArrayList<>();
+    private TenantsImage tenants = TenantsImage.EMPTY;
+
+    /// The settings that this batch has copied, and may change.
+    private final Map<ConfigResource, NavigableMap<String, String>> changedConfigs = new HashMap<>();
 
     private final TreeMap<String, TopicImage> topics;
 
@@ -81,6 +86,7 @@ final class MetadataDelta {
         this.nextProducerId = image.nextProducerId();
         this.kept = new ControllerRegistrations(image.kept());
         this.security = image.security();
+        this.tenants = image.tenants();
         this.deletedBefore = image.deletedTieredTopics();
     }
 
@@ -108,6 +114,13 @@ final class MetadataDelta {
 
     SecurityImage security() {
         return security.with(securityRecords);
+    }
+
+    /// @param acls with all changes of this batch
+    TenantsImage tenants(Acls acls) {
+        return securityRecords.isEmpty() && !changedConfigs.containsKey(ConfigResource.allBrokers())
+                ? tenants
+                : new TenantsImage(configs.getOrDefault(ConfigResource.allBrokers(), new TreeMap<>()), acls);
     }
 
     void apply(ApiMessage record) {
@@ -146,6 +159,7 @@ final class MetadataDelta {
         if (name != null) {
             topics.remove(name);
             touched.remove(name);
+            changedConfigs.remove(ConfigResource.topic(name));
             var config = configs.remove(ConfigResource.topic(name));
             if (config != null && TopicImage.usesStore(config)) {
                 deleted.add(new TopicImage(name, removed.topicId(), List.of()));
@@ -203,7 +217,8 @@ final class MetadataDelta {
 
     private void configure(ConfigRecord config) {
         var resource = new ConfigResource(ConfigResource.Type.of(config.resourceType()), config.resourceName());
-        var changed = new TreeMap<>(configs.getOrDefault(resource, new TreeMap<>()));
+        var changed = changedConfigs.computeIfAbsent(
+                resource, _ -> new TreeMap<>(configs.getOrDefault(resource, new TreeMap<>())));
         if (config.value() == null) {
             changed.remove(config.name());
         } else {

@@ -2,6 +2,7 @@ package io.highwater.broker.core.controller.image;
 
 import io.highwater.broker.core.controller.security.SecurityImage;
 import io.highwater.broker.protocol.Uuid;
+import io.highwater.broker.protocol.wire.Namespace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,6 +27,7 @@ public final class MetadataImage {
     private final ClientQuotasImage quotas;
     private final long nextProducerId;
     private final SecurityImage security;
+    private final TenantsImage tenants;
     private final ControllerRegistrations kept;
     private final List<TopicImage> deletedTieredTopics;
 
@@ -38,8 +40,32 @@ public final class MetadataImage {
         this.quotas = fold.quotas();
         this.nextProducerId = fold.nextProducerId;
         this.security = fold.security();
+        this.tenants = fold.tenants(security.acls());
         this.kept = fold.kept;
         this.deletedTieredTopics = fold.deletedTieredTopics();
+    }
+
+    private MetadataImage(MetadataImage whole, NavigableMap<String, TopicImage> topics) {
+        this.topics = topics;
+        this.brokers = whole.brokers;
+        this.topicNames = whole.topicNames;
+        this.configs = whole.configs;
+        this.features = whole.features;
+        this.quotas = whole.quotas;
+        this.nextProducerId = whole.nextProducerId;
+        this.security = whole.security;
+        this.tenants = whole.tenants;
+        this.kept = whole.kept;
+        this.deletedTieredTopics = whole.deletedTieredTopics;
+    }
+
+    /// A view in which only the topics of a namespace exist, by name and by id. It copies nothing. Records must not be
+    /// applied to it.
+    public MetadataImage withTopicsOf(Namespace namespace) {
+        String prefix = namespace.prefix();
+        return prefix.isEmpty()
+                ? this
+                : new MetadataImage(this, topics.subMap(prefix, true, prefix + Character.MAX_VALUE, false));
     }
 
     /// The image after one more record.
@@ -70,6 +96,11 @@ public final class MetadataImage {
     /// All topics, sorted by name.
     public Collection<TopicImage> topics() {
         return topics.values();
+    }
+
+    /// Of all topics together.
+    public long partitionCount() {
+        return topics().stream().mapToLong(topic -> topic.partitions().size()).sum();
     }
 
     /// The topics that `other` does not have, or has in another state, sorted by name. From one image to the next
@@ -159,6 +190,10 @@ public final class MetadataImage {
     /// ACLs, credentials and delegation tokens.
     public SecurityImage security() {
         return security;
+    }
+
+    public TenantsImage tenants() {
+        return tenants;
     }
 
     /// First producer id that no broker has been given.

@@ -1,11 +1,12 @@
 package io.highwater.broker.core.controller.image;
 
+import io.highwater.broker.protocol.wire.Namespace;
 import java.util.Optional;
 
 /// Which names a topic may have.
 public final class TopicNames {
     /// A folder is named after topic and partition; 255 bytes are what file systems allow.
-    private static final int MAX_LENGTH = 249;
+    public static final int MAX_LENGTH = 249;
 
     private static final String ALLOWED = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
@@ -13,6 +14,11 @@ public final class TopicNames {
 
     /// Says what is wrong with a name.
     public static Optional<String> problem(String name) {
+        return problem(name, Namespace.ROOT);
+    }
+
+    /// As above, in the lengths that the clients of the name's namespace see.
+    public static Optional<String> problem(String name, Namespace namespace) {
         if (name.isEmpty()) {
             return Optional.of("Topic name is invalid: it must not be empty.");
         }
@@ -20,8 +26,9 @@ public final class TopicNames {
             return Optional.of("Topic name is invalid: it must not be '.' or '..'.");
         }
         if (name.length() > MAX_LENGTH) {
+            int hidden = namespace.prefix().length();
             return Optional.of("Topic name is invalid: it has %s characters, at most %s are allowed."
-                    .formatted(name.length(), MAX_LENGTH));
+                    .formatted(name.length() - hidden, MAX_LENGTH - hidden));
         }
         return name.chars().allMatch(TopicNames::isAllowed)
                 ? Optional.empty()

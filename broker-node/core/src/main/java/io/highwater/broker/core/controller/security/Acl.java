@@ -32,7 +32,7 @@ public record Acl(
                 Codes.parse(Permission.values(), record.permissionType()));
     }
 
-    AccessControlEntryRecord record(Uuid id) {
+    public AccessControlEntryRecord record(Uuid id) {
         return new AccessControlEntryRecord()
                 .id(id)
                 .resourceType(Codes.of(pattern.type()))
@@ -42,6 +42,16 @@ public record Acl(
                 .host(host)
                 .operation(Codes.of(operation))
                 .permissionType(Codes.of(permission));
+    }
+
+    /// The same rule for another resource.
+    public Acl withName(String name) {
+        return new Acl(
+                new ResourcePattern(pattern.type(), pattern.patternType(), name),
+                principal,
+                host,
+                operation,
+                permission);
     }
 
     public boolean allows() {

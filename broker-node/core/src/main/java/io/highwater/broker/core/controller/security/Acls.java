@@ -5,13 +5,18 @@ import io.highwater.broker.protocol.Uuid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// All ACLs of a cluster, indexed by resource. A decision reads only the rules that cover its resource. Immutable.
 public final class Acls {
+    public static final Acls NONE = new Acls(Map.of());
+
     private final Map<Uuid, Acl> byId;
     private final Map<ResourcePattern, List<Acl>> byPattern = new HashMap<>();
     private final int[] prefixLengths;
@@ -41,6 +46,22 @@ public final class Acls {
     /// In the order of their creation.
     public Map<Uuid, Acl> byId() {
         return byId;
+    }
+
+    /// The rules for topics, groups and transactional ids by the prefix of their resource, and without it. Rules with
+    /// the empty prefix are left out.
+    public Map<String, Acls> splitBy(UnaryOperator<String> prefixOf) {
+        var parts = new HashMap<String, Map<Uuid, Acl>>();
+        byId.forEach((id, acl) -> {
+            String name = acl.pattern().name();
+            String prefix = prefixOf.apply(name);
+            if (acl.pattern().type().isNamespaced() && !prefix.isEmpty()) {
+                parts.computeIfAbsent(prefix, _ -> new LinkedHashMap<>())
+                        .put(id, acl.withName(name.substring(prefix.length())));
+            }
+        });
+        return parts.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, part -> new Acls(part.getValue())));
     }
 
     /// The rule that decides: one that denies, else one that allows. Empty when no rule concerns the operation.

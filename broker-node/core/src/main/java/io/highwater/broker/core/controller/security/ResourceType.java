@@ -28,6 +28,11 @@ public enum ResourceType {
     /// The name of the only resource of type [#CLUSTER].
     public static final String CLUSTER_NAME = "kafka-cluster";
 
+    /// Whether each tenant has its own resources of this type.
+    public boolean isNamespaced() {
+        return this == TOPIC || this == GROUP || this == TRANSACTIONAL_ID;
+    }
+
     /// The operations that clients can ask their rights for (KIP-430).
     public List<AclOperation> operations() {
         return switch (this) {

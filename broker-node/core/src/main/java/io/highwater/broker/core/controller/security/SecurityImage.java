@@ -18,7 +18,7 @@ import java.util.Map;
 /// @param tokens by their id
 public record SecurityImage(
         Acls acls, Map<ScramUser, UserScramCredentialRecord> credentials, Map<String, DelegationTokenRecord> tokens) {
-    public static final SecurityImage EMPTY = new SecurityImage(new Acls(Map.of()), Map.of(), Map.of());
+    public static final SecurityImage EMPTY = new SecurityImage(Acls.NONE, Map.of(), Map.of());
 
     /// @param mechanism 1 for SCRAM-SHA-256, 2 for SCRAM-SHA-512
     public record ScramUser(String name, byte mechanism) {}

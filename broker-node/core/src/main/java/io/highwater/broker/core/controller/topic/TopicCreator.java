@@ -73,7 +73,7 @@ final class TopicCreator {
 
     private Optional<ApiError> refuseName() {
         var name = topic.name();
-        var problem = TopicNames.problem(name);
+        var problem = TopicNames.problem(name, image.tenants().namespaceOf(name));
         if (problem.isPresent()) {
             return refuse(ErrorCode.INVALID_TOPIC_EXCEPTION, problem.get());
         }

@@ -124,7 +124,7 @@ final class DelayedFetch implements FetchWaiter {
     private @Nullable TopicPartition resolve(FetchTarget.Key key) {
         String topic = key.topicId().equals(Uuid.ZERO)
                 ? key.topic()
-                : node.metadata().topicName(key.topicId()).orElse(null);
+                : call.topicName(node.metadata(), key.topicId()).orElse(null);
         return topic == null ? null : new TopicPartition(topic, key.partition());
     }
 

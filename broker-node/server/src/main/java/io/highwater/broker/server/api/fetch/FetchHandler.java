@@ -79,7 +79,7 @@ public final class FetchHandler implements Handler<FetchRequest, FetchResponse> 
                 .begin(
                         request,
                         call.version(),
-                        new FetchSessionCache.Reader(call.user(), key -> mayRead(call, key)),
+                        new FetchSessionCache.Reader(call.owner(), key -> mayRead(call, key)),
                         call.shard().monotonicMs());
         if (context.error() != ErrorCode.NONE) {
             return CompletableFuture.completedFuture(new FetchResponse().errorCode(call.code(context.error())));

@@ -53,9 +53,8 @@ public final class ListGroupsHandler implements Handler<ListGroupsRequest, ListG
             }
             listed.addAll(part.groups());
         }
-        if (!call.rights().has(DESCRIBE)) {
-            listed.removeIf(group -> !call.rights().has(DESCRIBE, GROUP, group.groupId()));
-        }
+        listed.removeIf(group -> !call.rights().hasByCluster(DESCRIBE, GROUP, group.groupId())
+                && !call.rights().has(DESCRIBE, GROUP, group.groupId()));
         return new ListGroupsResponse().groups(listed);
     }
 }

@@ -83,7 +83,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
             List<OffsetCommitResponse.OffsetCommitResponseTopic> refused) {
         var named = new ArrayList<OffsetCommitRequest.OffsetCommitRequestTopic>();
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : topics) {
-            metadata.topicName(topic.topicId()).ifPresentOrElse(name -> named.add(topic.name(name)), () -> {
+            call.topicName(metadata, topic.topicId()).ifPresentOrElse(name -> named.add(topic.name(name)), () -> {
                 var unknown = new OffsetCommitResponse.OffsetCommitResponseTopic().topicId(topic.topicId());
                 topic.partitions()
                         .forEach(partition -> unknown.partitions()

@@ -65,7 +65,7 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
                     .groupId(group.groupId())
                     .errorCode(call.code(ErrorCode.GROUP_AUTHORIZATION_FAILED)));
         }
-        var ids = new TopicIds(metadata.image());
+        var ids = new TopicIds(call.visible(metadata.image()));
         boolean byId = call.version() >= FIRST_BY_TOPIC_ID;
         OffsetFetchRequestGroup asked = byId ? ids.named(group) : group;
         return groups.read(

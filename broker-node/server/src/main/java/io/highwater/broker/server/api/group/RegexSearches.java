@@ -48,7 +48,7 @@ final class RegexSearches {
 
     /// @param version of the topics, from about when the call got its rights
     synchronized void start(Call call, String groupId, String regex, long version) {
-        String user = call.user();
+        String user = call.owner();
         Shard shard = call.shard();
         Rights rights = call.rights();
         Runnable search = () -> shard.execute(() -> run(user, shard, rights, groupId, regex, version));
@@ -104,7 +104,7 @@ final class RegexSearches {
         return groups.consumerGroups()
                 .names()
                 .filter(name -> rights.has(DESCRIBE, TOPIC, name))
-                .filter(pattern)
+                .filter(name -> pattern.test(rights.namespace().unqualify(name)))
                 .toList();
     }
 }

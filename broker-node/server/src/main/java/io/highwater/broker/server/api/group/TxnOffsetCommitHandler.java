@@ -7,6 +7,7 @@ import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
+import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.message.OffsetCommitRequest;
 import io.highwater.broker.protocol.message.OffsetCommitResponse;
 import io.highwater.broker.protocol.message.TxnOffsetCommitRequest;
@@ -59,7 +60,7 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
 
         boolean byId = call.version() >= FIRST_BY_TOPIC_ID;
         var requester = new GroupCoordinatorService.Requester(
-                byId ? COMMIT_BY_TOPIC_ID : COMMIT_BY_NAME, call.clientId(), call.clientHost(), call.user());
+                byId ? COMMIT_BY_TOPIC_ID : COMMIT_BY_NAME, call.clientId(), call.clientHost(), call.owner());
         var producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         TransactionVerifier verifier = addPartitionsManager.of(
                 request.transactionalId(),
@@ -76,8 +77,23 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
                         call,
                         commit,
                         byId,
-                        () -> groups.commitInTransaction(commit, requester, producer, verifier, refusal))
+                        () -> checkProducerId(call, request, producer)
+                                .thenCompose(error -> error == ErrorCode.NONE
+                                        ? groups.commitInTransaction(commit, requester, producer, verifier, refusal)
+                                        : CompletableFuture.completedFuture(refusal.apply(error))))
                 .thenApply(TxnOffsetCommitHandler::translate);
+    }
+
+    /// All tenants share the offsets topic, whose partitions trust any producer id with an open transaction.
+    private CompletionStage<ErrorCode> checkProducerId(
+            Call call, TxnOffsetCommitRequest request, ProducerIdAndEpoch producer) {
+        return call.rights().tenant().isEmpty()
+                ? CompletableFuture.completedFuture(ErrorCode.NONE)
+                : addPartitionsManager.checkProducerId(
+                        call.shard(),
+                        request.transactionalId(),
+                        producer,
+                        new TopicPartition(GroupCoordinatorService.OFFSETS_TOPIC, 0));
     }
 
     private static ErrorCode forClient(short version, ErrorCode error) {

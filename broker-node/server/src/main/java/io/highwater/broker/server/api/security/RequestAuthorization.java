@@ -194,7 +194,7 @@ record RequestAuthorization(Call call) {
             case DescribeLogDirsRequest _ ->
                 cluster(DESCRIBE, denial -> new DescribeLogDirsResponse().errorCode(denial.code()));
             case DescribeAclsRequest _ ->
-                cluster(
+                tenantOrCluster(
                         DESCRIBE,
                         denial -> new DescribeAclsResponse()
                                 .errorCode(denial.code())
@@ -208,7 +208,7 @@ record RequestAuthorization(Call call) {
             case ListPartitionReassignmentsRequest asked -> cluster(DESCRIBE, denial -> denial.of(asked));
             case DescribeUserScramCredentialsRequest asked -> cluster(DESCRIBE, denial -> denial.of(asked));
             case ListConfigResourcesRequest _ ->
-                cluster(DESCRIBE_CONFIGS, denial -> new ListConfigResourcesResponse().errorCode(denial.code()));
+                tenantOrCluster(DESCRIBE_CONFIGS, denial -> new ListConfigResourcesResponse().errorCode(denial.code()));
             case DescribeClientQuotasRequest _ ->
                 cluster(
                         DESCRIBE_CONFIGS,
@@ -217,8 +217,8 @@ record RequestAuthorization(Call call) {
                                 .errorMessage(null)
                                 .entries(null));
             case AlterClientQuotasRequest asked -> cluster(ALTER_CONFIGS, denial -> denial.of(asked));
-            case CreateAclsRequest asked -> cluster(ALTER, denial -> denial.of(asked));
-            case DeleteAclsRequest asked -> cluster(ALTER, denial -> denial.of(asked));
+            case CreateAclsRequest asked -> tenantOrCluster(ALTER, denial -> denial.of(asked));
+            case DeleteAclsRequest asked -> tenantOrCluster(ALTER, denial -> denial.of(asked));
             case AlterUserScramCredentialsRequest asked -> cluster(ALTER, denial -> denial.of(asked));
             case AlterReplicaLogDirsRequest asked -> cluster(ALTER, denial -> denial.of(asked));
             case ElectLeadersRequest asked -> cluster(ALTER, denial -> denial.of(asked, call.version()));
@@ -283,6 +283,11 @@ record RequestAuthorization(Call call) {
 
     private @Nullable Message node(Function<Short, Message> response) {
         return cluster(CLUSTER_ACTION, denial -> response.apply(denial.code()));
+    }
+
+    /// The handler gives a tenant's administrator only the tenant's part.
+    private @Nullable Message tenantOrCluster(AclOperation operation, Function<AuthorizationErrors, Message> response) {
+        return call.rights().isTenantAdmin() ? null : cluster(operation, response);
     }
 
     private @Nullable Message cluster(AclOperation operation, Function<AuthorizationErrors, Message> response) {

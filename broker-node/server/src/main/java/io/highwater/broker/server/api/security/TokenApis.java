@@ -80,10 +80,13 @@ public record TokenApis(
                         (call, request) -> background.compute(call.shard(), () -> describe(call, request))));
     }
 
-    /// A token cannot beget tokens, or it would never end.
+    /// A token cannot beget tokens, or it would never end. Tokens name users of the whole cluster, so tenants have
+    /// none.
     private ErrorCode check(Call call) {
         Principal user = call.connection().user();
-        if (user.hasToken() || user.equals(Principal.ANONYMOUS)) {
+        if (user.hasToken()
+                || user.equals(Principal.ANONYMOUS)
+                || call.rights().tenant().isPresent()) {
             return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
         }
         return secret.isSet() ? ErrorCode.NONE : ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED;

@@ -71,16 +71,18 @@ public record UserApis(QuorumController host, MetadataCache metadata, RandomGene
         var acls = new AclControlManager(text -> AddressRange.parse(text).isPresent(), random);
         return List.of(
                 new ImageHandler<>(
-                        DESCRIBE_ACLS, metadata, (image, _, request) -> AclControlManager.describe(image, request)),
+                        DESCRIBE_ACLS,
+                        metadata,
+                        (image, call, request) -> AclControlManager.describe(image, call.namespace(), request)),
                 new DecisionHandler<>(
                         CREATE_ACLS,
                         host,
-                        (image, _, request) -> acls.create(image, request),
+                        (image, call, request) -> acls.create(image, call.namespace(), request),
                         DiskFullResponses::createAcls),
                 new DecisionHandler<>(
                         DELETE_ACLS,
                         host,
-                        (image, _, request) -> AclControlManager.delete(image, request),
+                        (image, call, request) -> AclControlManager.delete(image, call.namespace(), request),
                         DiskFullResponses::deleteAcls));
     }
 

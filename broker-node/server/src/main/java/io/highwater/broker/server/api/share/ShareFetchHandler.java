@@ -113,8 +113,7 @@ record ShareFetchHandler(Node node, ShareSessionCache sessions)
                     Records records =
                             acquisition.records().map(Records.class::cast).orElse(BufferRecords.EMPTY);
                     LeaderHints.Hint leader = leaders.after(acquisition.error(), key);
-                    node.metadata()
-                            .topicName(key.topicId())
+                    call.topicName(node.metadata(), key.topicId())
                             .ifPresent(topic -> node.traffic()
                                     .fetched(topic, records.sizeInBytes(), acquisition.error() != ErrorCode.NONE));
                     topics.computeIfAbsent(key.topicId(), id -> new ShareFetchableTopicResponse().topicId(id))

@@ -9,7 +9,6 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.api.Call;
-import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.shard.ScatterGather;
 import io.highwater.broker.server.runtime.shard.Shard;
@@ -128,13 +127,13 @@ final class ShareSession {
     }
 
     /// @param id holds its locks; never used again
-    ShareSession(Node node, long id, String groupId, ClientConnection connection, Consumer<ShareSession> onClose) {
+    ShareSession(Node node, long id, String groupId, Call opening, Consumer<ShareSession> onClose) {
         this.node = node;
         this.partitions = node.groups().shareGroups().partitions();
         this.id = id;
         this.groupId = groupId;
-        this.shard = connection.shard();
-        this.user = connection.user().name();
+        this.shard = opening.shard();
+        this.user = opening.owner();
         this.onClose = onClose;
     }
 
@@ -218,7 +217,7 @@ final class ShareSession {
             SharePartitionKey key,
             Function<ErrorCode, T> refusal,
             Function<TopicPartition, CompletionStage<T>> question) {
-        Optional<String> topic = node.metadata().topicName(key.topicId());
+        Optional<String> topic = call.topicName(node.metadata(), key.topicId());
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(refusal.apply(ErrorCode.UNKNOWN_TOPIC_ID));
         }

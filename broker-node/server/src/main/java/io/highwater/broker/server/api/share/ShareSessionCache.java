@@ -77,7 +77,7 @@ final class ShareSessionCache {
         long connectionId = call.connection().id();
         boolean isFirst = !byConnection.containsKey(connectionId);
         Set<ShareSession> siblings = byConnection.computeIfAbsent(connectionId, _ -> new LinkedHashSet<>());
-        var session = new ShareSession(node, lastId.incrementAndGet(), key.groupId, call.connection(), closed -> {
+        var session = new ShareSession(node, lastId.incrementAndGet(), key.groupId, call, closed -> {
             byMember.remove(key, closed);
             siblings.remove(closed);
         });

@@ -1,7 +1,5 @@
 package io.highwater.broker.server.api.topic;
 
-import static io.highwater.broker.core.controller.security.AclOperation.ALTER_CONFIGS;
-
 import io.highwater.broker.core.controller.Controller;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.message.AlterConfigsRequest;
@@ -40,8 +38,11 @@ public final class AlterConfigsHandler implements Handler<AlterConfigsRequest, A
     public CompletionStage<AlterConfigsResponse> handle(Call call, AlterConfigsRequest request) {
         var denied = UnauthorizedEntries.takeOut(
                 request.resources(),
-                resource -> UnauthorizedEntries.mayConfigure(
-                        call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                resource -> UnauthorizedEntries.mayChange(
+                        call,
+                        resource.resourceType(),
+                        resource.resourceName(),
+                        resource.configs().stream().map(AlterConfigsRequest.AlterableConfig::name)),
                 resource -> new AlterConfigsResponse.AlterConfigsResourceResponse()
                         .resourceType(resource.resourceType())
                         .resourceName(resource.resourceName())

@@ -53,7 +53,8 @@ public final class CreateTopicsHandler implements Handler<CreateTopicsRequest, C
         var quota = quotas.mutations(call.client(), call.version() >= FIRST_STRICT_VERSION);
         var denied = UnauthorizedEntries.takeOut(
                 request.topics(),
-                topic -> call.rights().has(CREATE) || call.may(CREATE, TOPIC, topic.name()),
+                topic -> call.rights().hasByCluster(CREATE, TOPIC, topic.name())
+                        || call.may(CREATE, TOPIC, topic.name()),
                 topic -> new CreatableTopicResult()
                         .name(topic.name())
                         .errorCode(call.code(ErrorCode.TOPIC_AUTHORIZATION_FAILED))

@@ -60,9 +60,9 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
     public CompletionStage<DeleteTopicsResponse> handle(Call call, DeleteTopicsRequest request) {
         var quota = quotas.mutations(call.client(), call.version() >= FIRST_STRICT_VERSION);
         return host.decide(
-                image -> {
-                    List<DeletableTopicResult> denied =
-                            call.rights().has(DELETE) ? List.of() : takeOutDenied(call, image, request);
+                newest -> {
+                    MetadataImage image = call.visible(newest);
+                    List<DeletableTopicResult> denied = takeOutDenied(call, image, request);
                     var decision = controller.deleteTopics(image, request, call.version(), quota);
                     decision.response().responses().addAll(denied);
                     decision.response().throttleTimeMs(quota.throttleMs());
@@ -74,8 +74,8 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
     private static List<DeletableTopicResult> takeOutDenied(
             Call call, MetadataImage image, DeleteTopicsRequest request) {
         // A client that may describe a topic learns that it does not exist.
-        Predicate<String> isAllowed = name ->
-                call.may(DESCRIBE, TOPIC, name) && (image.topic(name).isEmpty() || call.may(DELETE, TOPIC, name));
+        Predicate<String> isAllowed = name -> call.rights().hasByCluster(DELETE, TOPIC, name)
+                || (call.may(DESCRIBE, TOPIC, name) && (image.topic(name).isEmpty() || call.may(DELETE, TOPIC, name)));
         Function<DeleteTopicState, Optional<String>> byId =
                 topic -> image.topic(topic.topicId()).map(TopicImage::name);
         var denied = new ArrayList<>(UnauthorizedEntries.takeOut(

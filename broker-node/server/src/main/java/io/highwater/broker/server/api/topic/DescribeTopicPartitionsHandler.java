@@ -47,7 +47,7 @@ public final class DescribeTopicPartitionsHandler
                 partitionsPerPage,
                 topic -> call.rights().has(DESCRIBE, TOPIC, topic),
                 topic -> call.rights().bits(TOPIC, topic));
-        DescribeTopicPartitionsResponse response = pages.describe(metadata.image(), request);
+        DescribeTopicPartitionsResponse response = pages.describe(call.visible(metadata.image()), request);
         request.topics().stream()
                 .map(DescribeTopicPartitionsRequest.TopicRequest::name)
                 .distinct()

@@ -63,8 +63,11 @@ public final class IncrementalAlterConfigsHandler
     public CompletionStage<IncrementalAlterConfigsResponse> handle(Call call, IncrementalAlterConfigsRequest request) {
         var denied = UnauthorizedEntries.takeOut(
                 request.resources(),
-                resource -> UnauthorizedEntries.mayConfigure(
-                        call, ALTER_CONFIGS, resource.resourceType(), resource.resourceName()),
+                resource -> UnauthorizedEntries.mayChange(
+                        call,
+                        resource.resourceType(),
+                        resource.resourceName(),
+                        resource.configs().stream().map(IncrementalAlterConfigsRequest.AlterableConfig::name)),
                 resource -> new AlterConfigsResourceResponse()
                         .resourceType(resource.resourceType())
                         .resourceName(resource.resourceName())
@@ -77,7 +80,8 @@ public final class IncrementalAlterConfigsHandler
     }
 
     private CompletionStage<IncrementalAlterConfigsResponse> alter(Call call, IncrementalAlterConfigsRequest request) {
-        if (BrokerLoggers.areAllMeant(request)) {
+        // A denied change of loggers leaves nothing, and was not passed on to the controller.
+        if (request.resources().isEmpty() || BrokerLoggers.areAllMeant(request)) {
             return CompletableFuture.completedFuture(loggers.alter(request));
         }
         return screen(call, request)

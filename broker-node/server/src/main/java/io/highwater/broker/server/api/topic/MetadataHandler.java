@@ -65,7 +65,7 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
         List<MetadataRequestTopic> asked = named == null ? null : Entries.once(named, MetadataHandler::key);
         boolean all = asked == null || (asked.isEmpty() && call.version() < FIRST_WITH_NO_TOPICS);
         if (asked == null || all) {
-            MetadataImage image = metadata.image();
+            MetadataImage image = call.visible(metadata.image());
             return CompletableFuture.completedFuture(respond(
                     call,
                     request,
@@ -78,7 +78,7 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
         var failures = new HashMap<String, ErrorCode>();
         var missing = new ArrayList<String>();
         for (String name : request.allowAutoTopicCreation() ? missing(call, asked) : List.<String>of()) {
-            if (call.rights().has(CREATE) || call.rights().has(CREATE, TOPIC, name)) {
+            if (call.rights().hasByCluster(CREATE, TOPIC, name) || call.rights().has(CREATE, TOPIC, name)) {
                 missing.add(name);
             } else if (creation.isAllowed() && !call.may(CREATE, TOPIC, name)) {
                 failures.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
@@ -88,7 +88,7 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
                 missing.isEmpty() ? CompletableFuture.completedFuture(Map.of()) : creation.onDemand(missing);
         return created.thenApply(notCreated -> {
             failures.putAll(notCreated);
-            MetadataImage image = metadata.image();
+            MetadataImage image = call.visible(metadata.image());
             return respond(
                     call,
                     request,
@@ -104,7 +104,7 @@ public final class MetadataHandler implements Handler<MetadataRequest, MetadataR
     }
 
     private List<String> missing(Call call, List<MetadataRequestTopic> asked) {
-        MetadataImage image = metadata.image();
+        MetadataImage image = call.visible(metadata.image());
         var missing = new ArrayList<String>();
         for (MetadataRequestTopic topic : asked) {
             String name = topic.name();

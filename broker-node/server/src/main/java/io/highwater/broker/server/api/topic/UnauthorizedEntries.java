@@ -1,6 +1,7 @@
 package io.highwater.broker.server.api.topic;
 
 import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.TenantKeys;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.ErrorCode;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the entries that a client has no right to out of a request, so that the controller never sees them.
@@ -29,6 +31,12 @@ final class UnauthorizedEntries {
             case GROUP -> call.may(operation, ResourceType.GROUP, name);
             default -> call.rights().allow(operation);
         };
+    }
+
+    /// Assigning a user to a tenant grants rights, so it also needs what changing ACLs needs.
+    static boolean mayChange(Call call, byte type, String name, Stream<String> keys) {
+        return mayConfigure(call, AclOperation.ALTER_CONFIGS, type, name)
+                && (keys.noneMatch(TenantKeys::contains) || call.rights().allow(AclOperation.ALTER));
     }
 
     /// Apache Kafka refuses a change of a broker without a text.

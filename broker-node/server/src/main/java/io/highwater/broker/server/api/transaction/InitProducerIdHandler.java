@@ -65,7 +65,7 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
         }
 
         if (transactionalId != null) {
-            return transactions.initProducerId(transactionalId, call.user(), current, request.transactionTimeoutMs());
+            return transactions.initProducerId(transactionalId, call.owner(), current, request.transactionTimeoutMs());
         }
         // Apache Kafka's answer while it has no ids. A producer that hears of a missing coordinator instead looks
         // one up for the transaction that it does not have, and stumbles.

@@ -80,7 +80,8 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
                             .filter(listed -> call.rights().has(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
                             .filter(listed -> states.isEmpty() || states.contains(listed.transactionState()))
                             .filter(listed -> producers.isEmpty() || producers.contains(listed.producerId()))
-                            .filter(listed -> pattern.get().test(listed.transactionalId()))
+                            .filter(listed ->
+                                    pattern.get().test(call.namespace().unqualify(listed.transactionalId())))
                             .peek(listed -> call.scale()
                                     .accept(LISTED_BYTES
                                             + 2L * listed.transactionalId().length()))

@@ -106,6 +106,7 @@ public final class ConsumerGroups implements Topics {
         MetadataImage image = metadata.image();
         boolean hasChanged = image.topics().size() != known.image.topics().size()
                 || image.security().acls() != known.image.security().acls()
+                || image.tenants() != known.image.tenants()
                 || image.topicsNotIn(known.image).stream()
                         .anyMatch(topic -> !known.image
                                 .topic(topic.name())

@@ -12,6 +12,7 @@ import io.highwater.broker.protocol.message.ProduceRequest;
 import io.highwater.broker.protocol.message.ProduceResponse;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.highwater.broker.protocol.wire.BufferRecords;
+import io.highwater.broker.protocol.wire.Namespace;
 import io.highwater.broker.server.runtime.partition.AppendOutcome;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.ReadOutcome;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +49,7 @@ final class DeadLetterWriter {
     private final RateLimitedLogger obstacles = new RateLimitedLogger(LOG);
     private final RateLimitedLogger missingCopies = new RateLimitedLogger(LOG);
 
-    private record Route(String groupId, Partition source, TopicPartition target) {}
+    private record Route(Namespace namespace, String groupId, Partition source, TopicPartition target) {}
 
     DeadLetterWriter(ShareGroups.Setup node, ShareConfigs configs) {
         this.node = node;
@@ -57,14 +59,18 @@ final class DeadLetterWriter {
     /// One attempt. Completes on the source's shard with how many of the letters, from the first on, are done: they
     /// are on all in-sync replicas, or the group wants dead letters no more.
     CompletionStage<Integer> send(String groupId, Partition source, List<DeadLetter> letters) {
-        String topic = configs.get(groupId, Settings.DEAD_LETTER_TOPIC);
+        Namespace namespace = node.metadata().image().tenants().namespaceOf(groupId);
+        String topic = namespace.qualifyTopic(configs.get(groupId, Settings.DEAD_LETTER_TOPIC));
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(letters.size());
         }
         int partitions = node.metadata().partitionCount(topic);
         var route = new Route(
-                groupId, source, new TopicPartition(topic, source.id().partition() % Math.max(1, partitions)));
-        Optional<String> obstacle = obstacle(topic, partitions > 0);
+                namespace,
+                groupId,
+                source,
+                new TopicPartition(topic, source.id().partition() % Math.max(1, partitions)));
+        Optional<String> obstacle = obstacle(route, partitions > 0);
         obstacle.ifPresent(reason -> complain(route, reason));
         if (obstacle.isPresent() || !turns.tryAcquire()) {
             return NONE_WRITTEN;
@@ -84,10 +90,17 @@ final class DeadLetterWriter {
     }
 
     /// The broker writes with its own rights, so the topic must have been made for this.
-    private Optional<String> obstacle(String topic, boolean exists) {
+    private Optional<String> obstacle(Route route, boolean exists) {
+        String topic = route.target.topic();
+        if (!Stream.of(topic, route.source.id().topic())
+                .map(node.metadata().image().tenants()::namespaceOf)
+                .allMatch(route.namespace::equals)) {
+            return Optional.of("the group and both topics must belong to the same tenant, or to none");
+        }
+        String name = route.namespace.unqualify(topic);
         String prefix = configs.live().get(Settings.DEAD_LETTER_PREFIX);
         String optIn = Settings.TAKES_DEAD_LETTERS.name() + "=true";
-        if (!topic.startsWith(prefix) || topic.startsWith("__")) {
+        if (!name.startsWith(prefix) || name.startsWith("__")) {
             return Optional.of("the topic's name must begin with '%s', and not with __".formatted(prefix));
         }
         if (!exists) {
@@ -166,8 +179,13 @@ final class DeadLetterWriter {
         if (!source.isInUse()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the partition has left this broker"));
         }
+        var origin = new TopicPartition(
+                route.namespace.unqualify(source.id().topic()), source.id().partition());
         var batch = new DeadLetterBatch(
-                route.groupId, source.id(), letters, source.shard().nowMs());
+                route.namespace.unqualify(route.groupId),
+                origin,
+                letters,
+                source.shard().nowMs());
         long logStart = source.logStartOffset();
         long first = Math.max(logStart, letters.getFirst().offset());
         Optional<FileRecords> originals = copies ? originals(source, first) : Optional.empty();

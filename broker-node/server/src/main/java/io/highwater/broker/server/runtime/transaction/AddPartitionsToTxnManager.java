@@ -50,6 +50,23 @@ public final class AddPartitionsToTxnManager {
         return new OfRequest(transactionalId, version, forClient);
     }
 
+    /// Asks the coordinator whether it has given a producer id to a transactional id, and changes nothing. Completes
+    /// with `NONE`, `INVALID_PRODUCER_ID_MAPPING`, or a reason to ask again.
+    ///
+    /// @param partition any that exists
+    public CompletionStage<ErrorCode> checkProducerId(
+            Shard home, String transactionalId, ProducerIdAndEpoch producer, TopicPartition partition) {
+        return new OfRequest(transactionalId, TransactionVersion.V1, UnaryOperator.identity())
+                .ask(new Asker(home, producer), List.of(partition))
+                .exceptionally(_ -> Map.of())
+                .thenApply(errors -> switch (errors.getOrDefault(partition, ErrorCode.COORDINATOR_NOT_AVAILABLE)) {
+                    // The coordinator looks at epoch and state only when the id is right.
+                    case NONE, PRODUCER_FENCED, CONCURRENT_TRANSACTIONS, TRANSACTION_ABORTABLE -> ErrorCode.NONE;
+                    case INVALID_PRODUCER_ID_MAPPING -> ErrorCode.INVALID_PRODUCER_ID_MAPPING;
+                    default -> ErrorCode.COORDINATOR_NOT_AVAILABLE;
+                });
+    }
+
     private record Asker(Shard shard, ProducerIdAndEpoch producer) {}
 
     private record Question(Set<TopicPartition> partitions, CompletableFuture<Map<TopicPartition, ErrorCode>> answer) {}

@@ -1,0 +1,127 @@
+package io.highwater.broker.core.controller.config;
+
+import io.highwater.broker.core.controller.image.ConfigResource;
+import io.highwater.broker.core.controller.image.MetadataImage;
+import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.image.TenantKeys;
+import io.highwater.broker.core.controller.result.ApiError;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.metadata.RemoveAccessControlEntryRecord;
+import io.highwater.broker.protocol.metadata.RemoveTopicRecord;
+import io.highwater.broker.protocol.wire.Namespace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates and deletes tenants when a request changes their `state`; see [TenantKeys].
+///
+/// @param random source of prefixes
+record TenantControlManager(ControllerSettings settings, RandomGenerator random) {
+    /// A deletion is one batch of the metadata log. What does not fit waits for the next request.
+    private static final int MAX_DELETION_BYTES = 256 * 1024;
+
+    /// @param values new values by key; null removes a key
+    Optional<ApiError> check(MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
+        var changes = changes(image, resource, values);
+        Optional<String> problem = resource.equals(ConfigResource.allBrokers())
+                ? new TenantValidator(settings, image, changes).problem()
+                : changes.keySet().stream()
+                        .filter(key -> changes.get(key) != null)
+                        .findFirst()
+                        .map(_ -> "Tenants are set for all brokers, not for one.");
+        return problem.map(text -> new ApiError(ErrorCode.INVALID_CONFIG, text));
+    }
+
+    /// The records that follow those of valid new values.
+    List<MetadataRecord> consequences(
+            MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
+        var records = new ArrayList<MetadataRecord>();
+        changes(image, resource, values)
+                .forEach((key, state) -> TenantKeys.property(key)
+                        .filter(property -> property.name().equals(TenantKeys.STATE))
+                        .map(TenantKeys.Property::tenant)
+                        .ifPresent(name -> {
+                            String prefixKey = TenantKeys.of(name, TenantKeys.PREFIX);
+                            if (TenantKeys.DELETED.equals(state)) {
+                                records.addAll(delete(
+                                        image, image.tenants().named(name).orElseThrow()));
+                            } else if (state != null && !values.containsKey(prefixKey)) {
+                                records.add(setting(prefixKey, newPrefix(image, name)));
+                            }
+                        }));
+        return records;
+    }
+
+    private static Map<String, @Nullable String> changes(
+            MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
+        var changes = new TreeMap<String, @Nullable String>(values);
+        changes.keySet()
+                .removeIf(key -> !TenantKeys.contains(key)
+                        || Objects.equals(
+                                values.get(key), image.config(resource).get(key)));
+        return changes;
+    }
+
+    /// Random, so that the tenant inherits nothing: neither from other users, nor from a former tenant of its name.
+    private String newPrefix(MetadataImage image, String name) {
+        return Stream.generate(() -> name + "." + HexFormat.of().toHexDigits(random.nextInt()) + ".")
+                .filter(prefix ->
+                        image.withTopicsOf(new Namespace(prefix)).topics().isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The prefix stays, so that a request that is under way cannot create a topic in it.
+    private static List<MetadataRecord> delete(MetadataImage image, Tenant tenant) {
+        var records = new ArrayList<MetadataRecord>();
+        int bytes = 0;
+        for (MetadataRecord removal : removals(image, tenant)) {
+            if (bytes >= MAX_DELETION_BYTES || records.size() >= MetadataRecord.MAX_PER_BATCH / 2) {
+                records.add(setting(TenantKeys.of(tenant.name(), TenantKeys.STATE), TenantKeys.DELETING));
+                break;
+            }
+            records.add(removal);
+            bytes += MetadataRecordCodec.bytes(removal).length;
+        }
+        return records;
+    }
+
+    /// Its users are locked. As users of the whole cluster, they would write to other topics of the same names.
+    private static List<MetadataRecord> removals(MetadataImage image, Tenant tenant) {
+        var records = new ArrayList<MetadataRecord>();
+        image.tenants()
+                .usersOf(tenant)
+                .forEach(user -> records.add(setting(TenantKeys.ofUser(user), TenantKeys.LOCKED)));
+        tenant.limits().keySet().stream()
+                .sorted()
+                .forEach(limit -> records.add(setting(TenantKeys.of(tenant.name(), limit.key()), null)));
+        image.withTopicsOf(tenant.namespace())
+                .topics()
+                .forEach(topic -> records.add(MetadataRecord.of(new RemoveTopicRecord().topicId(topic.id()))));
+        tenant.acls()
+                .byId()
+                .keySet()
+                .forEach(id -> records.add(MetadataRecord.of(new RemoveAccessControlEntryRecord().id(id))));
+        image.configs().keySet().stream()
+                .filter(resource -> resource.type() == ConfigResource.Type.GROUP && tenant.owns(resource))
+                .sorted(Comparator.comparing(ConfigResource::name))
+                .forEach(group -> image.config(group)
+                        .keySet()
+                        .forEach(key -> records.add(ConfigurationValidator.record(group, key, null))));
+        return records;
+    }
+
+    private static MetadataRecord setting(String key, @Nullable String value) {
+        return ConfigurationValidator.record(ConfigResource.allBrokers(), key, value);
+    }
+}

@@ -1,0 +1,56 @@
+package io.highwater.broker.core.controller.image;
+
+import io.highwater.broker.core.controller.security.Acls;
+import io.highwater.broker.core.limit.Budget;
+import io.highwater.broker.protocol.wire.Namespace;
+import java.util.Map;
+import java.util.Optional;
+
+/// A group of users with their own topics, groups, transactional ids and ACLs.
+///
+/// @param isActive false once it is deleted: it then has no rights, and no room
+/// @param limits   those that are set
+/// @param acls     under the names that its clients use
+public record Tenant(String name, Namespace namespace, boolean isActive, Map<TenantLimit, Long> limits, Acls acls) {
+    /// The tenant of users whose own was deleted, or has removed them. No topic can have its prefix.
+    static final Tenant LOCKED = new Tenant("", new Namespace("locked:"), false, Map.of(), Acls.NONE);
+
+    private static final long WHOLE_PERCENT = 100;
+
+    /// One of its users.
+    ///
+    /// @param isAdmin whether it may do everything within the tenant, whatever the ACLs say
+    public record Member(Tenant tenant, boolean isAdmin) {}
+
+    public Tenant {
+        limits = Map.copyOf(limits);
+    }
+
+    /// The name under which all of its users together hold a part of a [Budget].
+    public String owner() {
+        return namespace.prefix();
+    }
+
+    public Optional<Long> limit(TenantLimit limit) {
+        return Optional.ofNullable(limits.get(limit));
+    }
+
+    /// The most that it may hold of a table.
+    public long shareOf(long capacity) {
+        return isActive
+                ? (long) ((double) capacity
+                        * limit(TenantLimit.MEMORY_PERCENTAGE).orElse(WHOLE_PERCENT)
+                        / WHOLE_PERCENT)
+                : 0;
+    }
+
+    /// Whether `held` is within its share, and leaves room for others; see [Budget#isFair].
+    public boolean mayHold(long capacity, long used, long held) {
+        return held <= shareOf(capacity) && Budget.isFair(capacity, used, held);
+    }
+
+    public boolean owns(ConfigResource resource) {
+        return (resource.type() == ConfigResource.Type.TOPIC || resource.type() == ConfigResource.Type.GROUP)
+                && namespace.contains(resource.name());
+    }
+}

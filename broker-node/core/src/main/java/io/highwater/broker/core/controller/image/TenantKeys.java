@@ -1,0 +1,79 @@
+package io.highwater.broker.core.controller.image;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The settings that define tenants. They are defaults of all brokers, where Apache Kafka keeps keys that it does not
+/// know.
+///
+/// ```
+/// highwater.tenant.NAME.state    active, deleting or deleted
+/// highwater.tenant.NAME.prefix   NAME.1a2b3c4d.
+/// highwater.tenant.NAME.LIMIT    see TenantLimit
+/// highwater.tenant-user.USER     member:NAME, admin:NAME or locked
+/// ```
+public final class TenantKeys {
+    public static final String STATE = "state";
+    public static final String PREFIX = "prefix";
+
+    public static final String ACTIVE = "active";
+    public static final String DELETING = "deleting";
+    public static final String DELETED = "deleted";
+    public static final String LOCKED = "locked";
+
+    private static final String TENANT = "highwater.tenant.";
+    private static final String USER = "highwater.tenant-user.";
+    private static final Pattern ASSIGNMENT = Pattern.compile("(member|admin):(.+)");
+
+    /// The key of one property of a tenant.
+    public record Property(String tenant, String name) {}
+
+    /// The value of a user's key.
+    public record Assignment(String tenant, boolean isAdmin) {}
+
+    private TenantKeys() {}
+
+    public static boolean contains(String key) {
+        return key.startsWith(TENANT) || key.startsWith(USER);
+    }
+
+    public static String of(String tenant, String property) {
+        return TENANT + tenant + "." + property;
+    }
+
+    public static String ofUser(String user) {
+        return USER + user;
+    }
+
+    /// Empty for a key that is not about a tenant.
+    public static Optional<Property> property(String key) {
+        if (!key.startsWith(TENANT)) {
+            return Optional.empty();
+        }
+        String[] parts = key.substring(TENANT.length()).split("\\.", 2);
+        return Optional.of(new Property(parts[0], parts.length > 1 ? parts[1] : ""));
+    }
+
+    /// Empty for a key that is not about a user.
+    public static Optional<String> user(String key) {
+        return key.startsWith(USER) ? Optional.of(key.substring(USER.length())) : Optional.empty();
+    }
+
+    /// Empty for a value that names no tenant.
+    public static Optional<Assignment> assignment(String value) {
+        Matcher parts = ASSIGNMENT.matcher(value);
+        return parts.matches()
+                ? Optional.of(new Assignment(parts.group(2), parts.group(1).equals("admin")))
+                : Optional.empty();
+    }
+
+    public static boolean isPrefixOf(String tenant, String prefix) {
+        return prefix.matches(Pattern.quote(tenant) + "\\.[0-9a-f]{8}\\.");
+    }
+
+    /// The part of a stored name that could be a tenant's prefix: up to its second dot, or empty.
+    static String prefixIn(String name) {
+        return name.substring(0, name.indexOf('.', name.indexOf('.') + 1) + 1);
+    }
+}

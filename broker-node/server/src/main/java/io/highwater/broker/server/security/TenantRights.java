@@ -1,0 +1,57 @@
+package io.highwater.broker.server.security;
+
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.security.AclOperation;
+import io.highwater.broker.core.controller.security.ResourceType;
+import io.highwater.broker.protocol.wire.Namespace;
+import java.util.Optional;
+
+/// The rights of a tenant's user. They end at the tenant's namespace, and include nothing of the cluster.
+///
+/// @param inside  decides about the tenant's resources, by the names that its clients use
+/// @param outside denies everything, and logs that
+record TenantRights(Tenant.Member member, Rights inside, Rights outside) implements Rights {
+    /// With a prefix, a longer id might not fit into the string of a record.
+    private static final int MAX_NAME_LENGTH = 10_000;
+
+    @Override
+    public boolean has(AclOperation operation, ResourceType type, String name) {
+        return owns(type, name) && inside.has(operation, type, namespace().unqualify(name));
+    }
+
+    @Override
+    public boolean allow(AclOperation operation, ResourceType type, String name) {
+        return owns(type, name)
+                ? inside.allow(operation, type, namespace().unqualify(name))
+                : outside.allow(operation, type, name);
+    }
+
+    @Override
+    public boolean hasOnAny(AclOperation operation, ResourceType type) {
+        return member.tenant().isActive() && type.isNamespaced() && inside.hasOnAny(operation, type);
+    }
+
+    @Override
+    public Optional<Tenant> tenant() {
+        return Optional.of(member.tenant());
+    }
+
+    @Override
+    public boolean isTenantAdmin() {
+        return member.tenant().isActive() && member.isAdmin();
+    }
+
+    @Override
+    public Namespace namespace() {
+        return member.tenant().namespace();
+    }
+
+    private boolean owns(ResourceType type, String name) {
+        return member.tenant().isActive()
+                && type.isNamespaced()
+                && name.length() - namespace().prefix().length() <= MAX_NAME_LENGTH
+                && (type == ResourceType.TOPIC
+                        ? namespace().containsTopic(name)
+                        : namespace().contains(name));
+    }
+}
