@@ -19,6 +19,7 @@ import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.gauges.QuorumGauges;
 import io.highwater.broker.server.gauges.ShareGauges;
+import io.highwater.broker.server.gauges.TenantGauges;
 import io.highwater.broker.server.gauges.TierGauges;
 import io.highwater.broker.server.gauges.TransactionGauges;
 import io.highwater.broker.server.limit.Limit;
@@ -156,7 +157,7 @@ public final class BrokerNode implements AutoCloseable {
         var metadata = new MetadataCache(config.interBrokerListener());
         this.configs = new ConfigDescriptions(nodeId, config.written());
         this.live = new DynamicBrokerConfig(metadata, configs);
-        Limits limits = settings.limits(registry);
+        Limits limits = settings.limits(metadata, registry);
         this.node = new Node(
                 shards,
                 metadata,
@@ -304,6 +305,7 @@ public final class BrokerNode implements AutoCloseable {
                 local(transactions, replication(registration.request().incarnationId(), member, decisions));
         serve(host, controllerTasks, controller, creation, producerIds, transactions, local.moves());
         new QuorumGauges(host, node.metadata()).register(registry);
+        registry.families(new TenantGauges(node, quotaMetrics)::read);
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
         Optional<RemoteLogManager> tiers = environment.store().map(this::tieredStorage);
         join(host, local, tiers, registration, member, open);

@@ -4,6 +4,8 @@ import io.highwater.broker.core.controller.access.DelegationTokenControlManager;
 import io.highwater.broker.core.controller.image.BrokerImage;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.security.Acl;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
 import io.highwater.broker.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
@@ -48,7 +50,7 @@ public enum MetadataTable {
         var security = image.security();
         return switch (this) {
             case USERS ->
-                sum(security.acls().byId().values(), acl -> entry(acl.pattern().name(), acl.principal(), acl.host()))
+                sum(security.acls().byId().values(), MetadataTable::bytes)
                         + sum(security.credentials().values(), user -> 2 * entry(user.name()) + user.salt().length);
             case TOKENS -> sum(security.tokens().values(), DelegationTokenControlManager::bytes);
             case QUOTAS -> sum(image.quotas().all().keySet(), entity -> ENTRY_BYTES + entry(entity.toString()));
@@ -56,6 +58,22 @@ public enum MetadataTable {
                 sum(image.configs().entrySet(), one -> entry(one.getKey().name()) + bytes(one.getValue()));
             case BROKERS -> sum(image.brokers().values(), MetadataTable::bytes);
         };
+    }
+
+    /// The part of that which belongs to a tenant.
+    public long bytes(MetadataImage image, Tenant tenant) {
+        return switch (this) {
+            case USERS -> sum(tenant.acls().byId().values(), MetadataTable::bytes);
+            case CONFIGS ->
+                sum(
+                        image.configs().entrySet(),
+                        one -> tenant.owns(one.getKey()) ? entry(one.getKey().name()) + bytes(one.getValue()) : 0);
+            case TOKENS, QUOTAS, BROKERS -> 0;
+        };
+    }
+
+    private static long bytes(Acl acl) {
+        return entry(acl.pattern().name(), acl.principal(), acl.host());
     }
 
     private static long bytes(Map<String, String> settings) {

@@ -43,7 +43,8 @@ public final class Budget {
 
     /// Whether the owner could take so much more. Nothing is reported.
     public synchronized boolean hasRoom(String owner, long amount) {
-        return isFair(capacity, used + amount, heldBy(owner) + amount);
+        long wanted = heldBy(owner) + amount;
+        return wanted <= usage.shareOf(owner, capacity) && isFair(capacity, used + amount, wanted);
     }
 
     /// As [#hasRoom], but a refusal is reported, and what needs no room is always admitted.
@@ -69,7 +70,7 @@ public final class Budget {
         if (amount != 0 && !isClosed) {
             held.merge(owner, amount, (before, more) -> before + more == 0 ? null : before + more);
             used += amount;
-            usage.changed(amount);
+            usage.changed(owner, amount);
         }
     }
 
@@ -85,7 +86,7 @@ public final class Budget {
     /// Its table is gone: everything is given back, and nothing counts any more.
     public synchronized void close() {
         isClosed = true;
-        usage.changed(-used);
+        held.forEach((owner, amount) -> usage.changed(owner, -amount));
         used = 0;
         held.clear();
     }

@@ -13,5 +13,15 @@ public interface Usage {
     /// @param amount what was taken; negative for what was given back
     void changed(long amount);
 
+    /// As above, by a table that knows whose amount it is.
+    default void changed(String owner, long amount) {
+        changed(amount);
+    }
+
     void refused(String owner);
+
+    /// The most that an owner may hold of a table with this capacity, however much is free.
+    default long shareOf(String owner, long capacity) {
+        return capacity;
+    }
 }

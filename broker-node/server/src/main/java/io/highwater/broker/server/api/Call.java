@@ -71,7 +71,7 @@ public record Call(
 
     /// The caller as quotas know it.
     public ClientQuotaManager.Client client() {
-        return new ClientQuotaManager.Client(connection.user().name(), clientId);
+        return new ClientQuotaManager.Client(connection.user().name(), clientId, rights.tenant());
     }
 
     /// The shard that the response is written on.

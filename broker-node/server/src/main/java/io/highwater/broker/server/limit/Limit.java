@@ -57,4 +57,10 @@ public enum Limit {
     public String complaint() {
         return "there is no more room for %s; if this is real use, raise %s".formatted(subject, remedy);
     }
+
+    /// The same for a tenant, which may have reached a limit of its own.
+    public String complaint(String tenant) {
+        return "tenant '%s' has no more room for %s; if this is real use, raise its limits or %s"
+                .formatted(tenant, subject, remedy);
+    }
 }

@@ -1,5 +1,8 @@
 package io.highwater.broker.server.limit;
 
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.image.TenantLimit;
+import io.highwater.broker.core.controller.image.TenantsImage;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.server.metrics.MetricRegistry;
@@ -8,8 +11,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,10 +30,13 @@ public final class Limits {
 
     private final Map<Limit, Watch> watches = new EnumMap<>(Limit.class);
 
+    private final Supplier<TenantsImage> tenants;
     private volatile Runnable counting = () -> {};
 
     /// @param configured capacities that do not follow from the heap
-    public Limits(long heapBytes, Map<Limit, Long> configured, MetricRegistry registry) {
+    public Limits(
+            long heapBytes, Map<Limit, Long> configured, Supplier<TenantsImage> tenants, MetricRegistry registry) {
+        this.tenants = tenants;
         for (Limit limit : Limit.values()) {
             watches.put(limit, new Watch(limit, configured.getOrDefault(limit, limit.capacity(heapBytes))));
         }
@@ -69,6 +78,27 @@ public final class Limits {
         return new Budget(capacity(limit) / parts, usage(limit));
     }
 
+    /// Whose share a connection takes. All users of a tenant count as one. Nodes and clients may be the same user,
+    /// but not on the same listener.
+    public String connectionOwner(String listener, String user) {
+        return tenants.get()
+                .member(user)
+                .map(Tenant.Member::tenant)
+                .filter(Tenant::isActive)
+                .map(Tenant::owner)
+                .orElse(user + " on " + listener);
+    }
+
+    /// What a tenant holds of a limit that is kept by [Budget]s.
+    public long used(Limit limit, Tenant tenant) {
+        return watch(limit).usedByOwner.getOrDefault(tenant.owner(), 0L);
+    }
+
+    /// How often a limit has refused a tenant.
+    public long refusals(Limit limit, Tenant tenant) {
+        return watch(limit).refusalsByTenant.getOrDefault(tenant.name(), 0L);
+    }
+
     private Watch watch(Limit limit) {
         return Objects.requireNonNull(watches.get(limit));
     }
@@ -79,11 +109,13 @@ public final class Limits {
                 .toList();
     }
 
-    private static final class Watch implements Usage {
+    private final class Watch implements Usage {
         final Limit limit;
         final long capacity;
         final LongAdder used = new LongAdder();
         final LongAdder refusals = new LongAdder();
+        final Map<String, Long> usedByOwner = new ConcurrentHashMap<>();
+        final Map<String, Long> refusalsByTenant = new ConcurrentHashMap<>();
         private volatile long nextComplaintNs = System.nanoTime();
 
         Watch(Limit limit, long capacity) {
@@ -97,7 +129,24 @@ public final class Limits {
         }
 
         @Override
+        public void changed(String owner, long amount) {
+            changed(amount);
+            usedByOwner.merge(owner, amount, (before, more) -> before + more == 0 ? null : before + more);
+        }
+
+        @Override
+        public long shareOf(String owner, long whole) {
+            Optional<Tenant> tenant = tenants.get().withOwner(owner);
+            return (limit == Limit.CONNECTIONS
+                            ? tenant.flatMap(one -> one.limit(TenantLimit.CONNECTIONS))
+                            : tenant.map(one -> one.shareOf(whole)))
+                    .orElse(whole);
+        }
+
+        @Override
         public void refused(String owner) {
+            Optional<String> tenant = tenants.get().withOwner(owner).map(Tenant::name);
+            tenant.ifPresent(name -> refusalsByTenant.merge(name, 1L, Long::sum));
             refusals.increment();
             long nowNs = System.nanoTime();
             if (nowNs - nextComplaintNs >= 0) {
@@ -105,7 +154,7 @@ public final class Limits {
                 LOG.atWarn()
                         .addKeyValue("limit", limit.label())
                         .addKeyValue("user", owner)
-                        .log(limit.complaint());
+                        .log(tenant.map(limit::complaint).orElseGet(limit::complaint));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.highwater.broker.server.metrics;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -10,6 +11,10 @@ public final class QuotaMetrics {
 
     private final ConcurrentHashMap<String, LongAdder> requests = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, LongAdder> millis = new ConcurrentHashMap<>();
+    private final Map<String, TenantTraffic> tenants = new ConcurrentHashMap<>();
+
+    /// What the clients of a tenant have produced and fetched, and how long they were told to wait.
+    public record TenantTraffic(LongAdder bytesIn, LongAdder bytesOut, LongAdder throttleMs) {}
 
     public QuotaMetrics(MetricRegistry registry) {
         registry.counters(
@@ -20,6 +25,10 @@ public final class QuotaMetrics {
                 "highwater_throttle_seconds_total",
                 "Time that clients were told to wait, by the key of the quota.",
                 () -> samples(millis, MILLIS));
+    }
+
+    public TenantTraffic ofTenant(String name) {
+        return tenants.computeIfAbsent(name, _ -> new TenantTraffic(new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
     /// A client has to wait because of a quota.

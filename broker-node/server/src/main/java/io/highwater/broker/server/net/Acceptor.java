@@ -4,10 +4,12 @@ import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.api.Dispatcher;
 import io.highwater.broker.server.api.security.SaslServerAuthenticator;
+import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.NetworkMetrics;
 import io.highwater.broker.server.runtime.quota.ConnectionRates;
 import io.highwater.broker.server.runtime.shard.EventLoops;
 import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.security.Principal;
 import io.highwater.broker.server.security.sasl.Mechanisms;
 import io.highwater.broker.server.security.tls.Tls;
 import io.highwater.broker.settings.Settings;
@@ -42,13 +44,14 @@ final class Acceptor extends ChannelInitializer<Channel> {
     /// What all listeners of a node use.
     ///
     /// @param dispatchers makes one for each connection
-    /// @param slots       counts connections by user
+    /// @param slots       counts connections by user or tenant
     record Shared(
             EventLoops loops,
             Supplier<Dispatcher> dispatchers,
             ConnectionSettings settings,
             NetworkMetrics metrics,
             ConnectionRates rates,
+            Limits limits,
             Budget slots,
             Memory ofUsers,
             Memory ofStrangers,
@@ -106,8 +109,8 @@ final class Acceptor extends ChannelInitializer<Channel> {
         if (listenerSecurity.sasl().isEmpty() && !admit(channel, client)) {
             return;
         }
-        var accounting =
-                new BufferAccounting(client, listenerSecurity.sasl().isEmpty() ? node.ofUsers() : node.ofStrangers());
+        var accounting = new BufferAccounting(
+                client, listenerSecurity.sasl().isEmpty() ? node.ofUsers() : node.ofStrangers(), owner(client.user()));
         Dispatcher first = listenerSecurity
                 .sasl()
                 .map(mechanisms -> login(channel, client, accounting, mechanisms))
@@ -136,7 +139,7 @@ final class Acceptor extends ChannelInitializer<Channel> {
         session.firstLogin().thenAccept(user -> {
             deadline.cancel();
             if (channel.isActive() && admit(channel, client.as(user))) {
-                accounting.moveTo(node.ofUsers(), user);
+                accounting.moveTo(node.ofUsers(), owner(user));
             }
         });
         channel.closeFuture().addListener(_ -> deadline.cancel());
@@ -146,7 +149,7 @@ final class Acceptor extends ChannelInitializer<Channel> {
     /// Gives the connection a slot, or closes it.
     private boolean admit(Channel channel, ClientConnection client) {
         pending.remove(channel);
-        String owner = BufferAccounting.owner(listener, client.user());
+        String owner = owner(client.user());
         boolean hasShare = node.slots().tryTake(owner, 1);
         if (hasShare) {
             channel.closeFuture().addListener(_ -> node.slots().add(owner, -1));
@@ -158,6 +161,10 @@ final class Acceptor extends ChannelInitializer<Channel> {
         node.metrics().rejected();
         close(channel, client, "too many connections");
         return false;
+    }
+
+    private String owner(Principal user) {
+        return node.limits().connectionOwner(listener, user.name());
     }
 
     private void close(Channel channel, ClientConnection client, String reason) {

@@ -2,7 +2,6 @@ package io.highwater.broker.server.net;
 
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.limit.ConnectionMemory;
-import io.highwater.broker.server.security.Principal;
 
 /// Tells the [ConnectionMemory] what one connection holds in buffers, and has it closed when that must end.
 ///
@@ -12,11 +11,13 @@ final class BufferAccounting {
     private static final int REQUEST_BYTES = 1024;
 
     private final ClientConnection client;
+    private final String firstOwner;
     private Memory memory;
     private Runnable cutOff = () -> {};
     private long counted;
 
-    BufferAccounting(ClientConnection client, Memory memory) {
+    BufferAccounting(ClientConnection client, Memory memory, String owner) {
+        this.firstOwner = owner;
         this.client = client;
         this.memory = memory;
     }
@@ -24,18 +25,13 @@ final class BufferAccounting {
     /// @param onCutOff closes the connection; runs on its shard
     void begin(Runnable onCutOff) {
         cutOff = () -> client.shard().execute(onCutOff);
-        moveTo(memory, client.user());
+        moveTo(memory, firstOwner);
     }
 
     /// The client has logged in.
-    void moveTo(Memory other, Principal user) {
+    void moveTo(Memory other, String owner) {
         memory = other;
-        client.memory().join(other.held(), owner(client.listener(), user), cutOff);
-    }
-
-    /// Nodes and clients may be the same user, but not on the same listener.
-    static String owner(String listener, Principal user) {
-        return user.name() + " on " + listener;
+        client.memory().join(other.held(), owner, cutOff);
     }
 
     RequestMemoryPool largeRequests() {

@@ -81,6 +81,7 @@ public final class SocketServer implements AutoCloseable {
                 ConnectionSettings.of(config),
                 metrics,
                 rates,
+                limits,
                 limits.budget(Limit.CONNECTIONS),
                 Memory.ofUsers(limits),
                 Memory.ofStrangers(limits, largestLogin),

@@ -119,7 +119,7 @@ public record NodeSettings(BrokerConfig config) {
                 metadata, live, fixed, config.get(Settings.GROUP_PROTOCOLS).contains("consumer"));
     }
 
-    public Limits limits(MetricRegistry registry) {
+    public Limits limits(MetadataCache metadata, MetricRegistry registry) {
         var capacities = new HashMap<>(Map.of(
                 Limit.CONNECTIONS, MachineLimits.connections(),
                 Limit.PENDING_LOGINS, MachineLimits.pendingLogins(),
@@ -130,7 +130,11 @@ public record NodeSettings(BrokerConfig config) {
                 Limit.TRANSACTIONAL_IDS, config.get(Settings.TRANSACTIONS_MAX_BYTES),
                 Limit.OPEN_TRANSACTIONS, config.get(Settings.TRANSACTIONS_MAX_BYTES)));
         capacities.values().removeIf(capacity -> capacity <= 0);
-        return new Limits(Runtime.getRuntime().maxMemory(), capacities, registry);
+        return new Limits(
+                Runtime.getRuntime().maxMemory(),
+                capacities,
+                () -> metadata.lastKnown().tenants(),
+                registry);
     }
 
     /// A topic that is created on demand. What this node does not set itself is left to the controller (KIP-1211).

@@ -40,7 +40,8 @@ class ConnectionTest {
                 new ConnectionSettings(LARGE_BYTES, 10, -1),
                 new NetworkMetrics(new MetricRegistry()),
                 new FrameDecoder(LARGE_BYTES, Unpooled.buffer().alloc()),
-                new BufferAccounting(client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED))),
+                new BufferAccounting(
+                        client, new Memory(memory, new ConnectionMemory(1 << 20, Usage.UNWATCHED)), "client"),
                 () -> {}));
     }
 

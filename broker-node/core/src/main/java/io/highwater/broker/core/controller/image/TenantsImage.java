@@ -61,6 +61,10 @@ public final class TenantsImage {
                 .orElseGet(() -> new Tenant.Member(Tenant.LOCKED, false));
     }
 
+    public boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
     /// Sorted by name.
     public List<Tenant> active() {
         return byName.values().stream().filter(Tenant::isActive).toList();

@@ -86,7 +86,7 @@ public final class TopicControlManager {
 
     private static TopicCreator.Outcome within(
             ReplicaCapacity room, CreatableTopic topic, TopicCreator.Outcome outcome) {
-        return room.take(replicas(outcome.records()))
+        return room.take(topic.name(), partitions(outcome.records()), replicas(outcome.records()))
                 .map(refusal -> TopicCreator.Outcome.refused(topic, refusal))
                 .orElse(outcome);
     }
@@ -101,10 +101,7 @@ public final class TopicControlManager {
 
     private static TopicCreator.Outcome within(
             ControllerMutationQuota quota, CreatableTopic topic, TopicCreator.Outcome outcome) {
-        var partitions = (int) outcome.records().stream()
-                .filter(record -> record.message() instanceof PartitionRecord)
-                .count();
-        return within(quota, partitions)
+        return within(quota, partitions(outcome.records()))
                 .map(refusal -> TopicCreator.Outcome.refused(topic, refusal))
                 .orElse(outcome);
     }
@@ -130,6 +127,12 @@ public final class TopicControlManager {
                         ErrorCode.INVALID_REQUEST,
                         "The request names '%s' more than once. Name it once.".formatted(name))
                 : Optional.empty();
+    }
+
+    private static int partitions(List<MetadataRecord> records) {
+        return (int) records.stream()
+                .filter(record -> record.message() instanceof PartitionRecord)
+                .count();
     }
 
     /// An upper bound of what a request creates, from what it says.
@@ -280,6 +283,8 @@ public final class TopicControlManager {
         var added = wanted.count() - topic.partitions().size();
         return refuseCount(topic, wanted)
                 .or(() -> room.take(
+                        topic.name(),
+                        added,
                         added * topic.partitions().getFirst().replicas().size()))
                 .or(() -> within(quota, added))
                 .or(() -> place(image, topic, wanted, placement, records));

@@ -3,12 +3,17 @@ package io.highwater.broker.server.runtime.controller;
 import io.highwater.broker.core.controller.MetadataTable;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
+import io.highwater.broker.protocol.metadata.ConfigRecord;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keeps the tables of the metadata within their limits. They follow from the heap of the active controller.
 ///
@@ -34,11 +39,37 @@ public final class MetadataLimits {
                 .toList();
         for (MetadataTable table : grown) {
             long bytes = table.bytes(after);
+            tenantsOf(records, after).forEach(tenant -> checkShare(table, tenant, before, after));
             if (table != MetadataTable.TOKENS && bytes > limits.capacity(limit(table)) && bytes > table.bytes(before)) {
                 limits.usage(limit(table)).refused("any");
                 throw new MetadataFullException(
                         "Nothing was changed: %s.".formatted(limit(table).complaint()));
             }
+        }
+    }
+
+    private static Stream<Tenant> tenantsOf(List<MetadataRecord> records, MetadataImage image) {
+        return records.stream()
+                .flatMap(record -> switch (record.message()) {
+                    case ConfigRecord config -> image.tenants().containing(config.resourceName()).stream();
+                    case AccessControlEntryRecord acl -> image.tenants().containing(acl.resourceName()).stream();
+                    default -> Stream.empty();
+                })
+                .collect(Collectors.toMap(Tenant::name, tenant -> tenant, (same, _) -> same))
+                .values()
+                .stream();
+    }
+
+    private void checkShare(MetadataTable table, Tenant tenant, MetadataImage before, MetadataImage after) {
+        long held = table.bytes(after, tenant);
+        long heldBefore = before.tenants()
+                .named(tenant.name())
+                .map(former -> table.bytes(before, former))
+                .orElse(0L);
+        if (held > heldBefore && !tenant.mayHold(limits.capacity(limit(table)), table.bytes(after), held)) {
+            limits.usage(limit(table)).refused(tenant.owner());
+            throw new MetadataFullException(
+                    "Nothing was changed: %s.".formatted(limit(table).complaint(tenant.name())));
         }
     }
 

@@ -1,8 +1,10 @@
 package io.highwater.broker.server.runtime.quota;
 
+import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.QuotaKey;
 import io.highwater.broker.core.controller.image.QuotaLimit;
 import io.highwater.broker.core.controller.image.QuotaLimit.Sharers;
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.topic.ControllerMutationQuota;
 import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.core.quota.Meter;
@@ -12,6 +14,7 @@ import io.highwater.broker.core.quota.TokenBucket;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import io.highwater.broker.server.metrics.QuotaMetrics;
+import io.highwater.broker.server.metrics.QuotaMetrics.TenantTraffic;
 import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.shard.Shards;
@@ -21,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Holds clients to the quotas that the metadata names. Clients that share a quota may be connected to any shard;
@@ -33,6 +38,7 @@ public final class ClientQuotaManager {
 
     private static final CompletionStage<Integer> FREE = CompletableFuture.completedFuture(0);
     private static final String FURTHER_CLIENTS = "<further clients>";
+    private static final String ANY_USER = "<any user>";
     private static final double PERCENT_PER_NANO = 100 / 1e9;
 
     private final MetadataCache metadata;
@@ -45,7 +51,15 @@ public final class ClientQuotaManager {
     private final Meters<Sharers, TokenBucket> mutations;
 
     /// @param id its `client.id`
-    public record Client(String user, String id) {}
+    /// @param tenant whose rates count in addition to the client's quotas
+    public record Client(String user, String id, Optional<Tenant> tenant) {
+        private String owner() {
+            return tenant.map(Tenant::owner).orElse(user);
+        }
+    }
+
+    /// A meter with its limit.
+    private record Rate(SlidingRate meter, double perSecond) {}
 
     public ClientQuotaManager(
             MetadataCache metadata, Shards shards, QuotaSettings settings, QuotaMetrics metrics, Limits limits) {
@@ -64,56 +78,57 @@ public final class ClientQuotaManager {
     }
 
     /// The client ids of a user that have no room for meters of their own share one.
-    private static <M extends Meter> M meter(Meters<Sharers, M> meters, Sharers sharers, String user, long nowMs) {
+    private static <M extends Meter> M meter(Meters<Sharers, M> meters, Sharers sharers, Client client, long nowMs) {
         return meters.of(
                         sharers,
-                        user,
+                        client.owner(),
                         sharers.user().length() + sharers.clientId().length(),
                         nowMs)
-                .orElseGet(() -> meters.of(new Sharers(sharers.key(), user, FURTHER_CLIENTS), nowMs));
+                .orElseGet(() -> meters.of(new Sharers(sharers.key(), client.user(), FURTHER_CLIENTS), nowMs));
     }
 
-    /// Whether there are any quotas.
+    /// Whether anything has to be counted: there are quotas or tenants.
     public boolean areInForce() {
-        return !metadata.image().quotas().isEmpty();
+        MetadataImage image = metadata.image();
+        return !image.quotas().isEmpty() || !image.tenants().isEmpty();
     }
 
     /// Counts what a client sent to be appended. Completes on any shard with how long it has to wait, in
     /// milliseconds.
     public CompletionStage<Integer> produced(Client client, int bytes) {
-        return charge(QuotaKey.PRODUCER_BYTE_RATE, client, (rate, perSecond, nowMs) -> {
-            rate.record(bytes, nowMs);
-            return rate.throttleMs(perSecond, nowMs);
-        });
+        count(client, TenantTraffic::bytesIn, bytes);
+        return charge(QuotaKey.PRODUCER_BYTE_RATE, client, (all, nowMs) -> record(all, bytes, nowMs));
     }
 
     /// Counts what a client is about to get, unless it has to wait: then it gets nothing and nothing is
     /// counted. A single batch may be larger than all that the client may fetch at once; it gets that batch
     /// when it could have fetched so much.
     public CompletionStage<Integer> fetched(Client client, long bytes) {
-        return charge(QuotaKey.CONSUMER_BYTE_RATE, client, (rate, perSecond, nowMs) -> {
+        Charge unlessThrottled = (all, nowMs) -> {
+            double perSecond = all.stream().mapToDouble(Rate::perSecond).min().orElseThrow();
             double first = Math.min((double) bytes, perSecond * burstSeconds());
-            rate.record(first, nowMs);
-            long throttleMs = rate.throttleMs(perSecond, nowMs);
-            rate.record(throttleMs > 0 ? -first : bytes - first, nowMs);
+            long throttleMs = record(all, first, nowMs);
+            record(all, throttleMs > 0 ? -first : bytes - first, nowMs);
+            return throttleMs;
+        };
+        return charge(QuotaKey.CONSUMER_BYTE_RATE, client, unlessThrottled).thenApply(throttleMs -> {
+            count(client, TenantTraffic::bytesOut, throttleMs > 0 ? 0 : bytes);
             return throttleMs;
         });
     }
 
     /// Counts records that a share consumer holds already. It gets them in any case, and waits afterwards.
     public CompletionStage<Integer> acquired(Client client, long bytes) {
-        return charge(QuotaKey.CONSUMER_BYTE_RATE, client, (rate, perSecond, nowMs) -> {
-            rate.record((double) bytes, nowMs);
-            return rate.throttleMs(perSecond, nowMs);
-        });
+        count(client, TenantTraffic::bytesOut, bytes);
+        return charge(QuotaKey.CONSUMER_BYTE_RATE, client, (all, nowMs) -> record(all, (double) bytes, nowMs));
     }
 
     /// Counts the time that a request kept a thread busy. No client waits longer than a window for it.
     public CompletionStage<Integer> worked(Client client, long nanos) {
-        return charge(QuotaKey.REQUEST_PERCENTAGE, client, (rate, percent, nowMs) -> {
-            rate.record(nanos * PERCENT_PER_NANO, nowMs);
-            return Math.min(settings.clients().sizeMs(), rate.throttleMs(percent, nowMs));
-        });
+        return charge(
+                QuotaKey.REQUEST_PERCENTAGE,
+                client,
+                (all, nowMs) -> Math.min(settings.clients().sizeMs(), record(all, nanos * PERCENT_PER_NANO, nowMs)));
     }
 
     /// How much a client may fetch at once: more would be refused again and again, however long it waits.
@@ -121,8 +136,9 @@ public final class ClientQuotaManager {
         if (!areInForce()) {
             return Integer.MAX_VALUE;
         }
-        return limit(QuotaKey.CONSUMER_BYTE_RATE, client)
-                .map(limit -> (int) Math.clamp(limit.perSecond() * burstSeconds(), 1, Integer.MAX_VALUE))
+        return limits(QuotaKey.CONSUMER_BYTE_RATE, client).stream()
+                .mapToInt(limit -> (int) Math.clamp(limit.perSecond() * burstSeconds(), 1, Integer.MAX_VALUE))
+                .min()
                 .orElse(Integer.MAX_VALUE);
     }
 
@@ -137,28 +153,60 @@ public final class ClientQuotaManager {
     /// @param strict whether the request is refused while the quota is exceeded; older clients are only told to
     /// wait
     public Mutations mutations(Client client, boolean strict) {
-        return new Mutations(limit(QuotaKey.CONTROLLER_MUTATION_RATE, client), client.user(), strict);
+        return new Mutations(limit(QuotaKey.CONTROLLER_MUTATION_RATE, client), client, strict);
     }
 
     private CompletionStage<Integer> charge(QuotaKey key, Client client, Charge charge) {
-        var limit = limit(key, client);
-        if (limit.isEmpty()) {
+        List<QuotaLimit> limits = limits(key, client);
+        if (limits.isEmpty()) {
             return FREE;
         }
-        Sharers who = limit.get().who();
-        Shard owner = shards.all().get(Math.floorMod(who.hashCode(), rates.size()));
-        return owner.ask(() -> {
-            long nowMs = TimeUnit.NANOSECONDS.toMillis(owner.nanoTime());
-            SlidingRate rate = meter(rates.get(owner.id()), who, client.user(), nowMs);
-            long throttleMs = charge.throttleMs(rate, limit.get().perSecond(), nowMs);
+        // All meters of a tenant are on one shard, so that a request counts for its user and its tenant, or for
+        // neither.
+        int hash = client.tenant().isPresent()
+                ? client.owner().hashCode()
+                : limits.getFirst().who().hashCode();
+        Shard home = shards.all().get(Math.floorMod(hash, rates.size()));
+        return home.ask(() -> {
+            long nowMs = TimeUnit.NANOSECONDS.toMillis(home.nanoTime());
+            long throttleMs = charge.throttleMs(
+                    limits.stream()
+                            .map(limit -> rate(rates.get(home.id()), limit, client, nowMs))
+                            .toList(),
+                    nowMs);
+            count(client, TenantTraffic::throttleMs, throttleMs);
             return CompletableFuture.completedFuture(throttled(key, throttleMs));
         });
     }
 
-    /// Counts something and says how long to wait, on the shard that owns the rate.
+    /// A tenant's own meter needs no room: clients cannot make more of them.
+    private static Rate rate(Meters<Sharers, SlidingRate> meters, QuotaLimit limit, Client client, long nowMs) {
+        boolean isOfTenant = client.tenant().isPresent() && limit.who().user().equals(client.owner());
+        return new Rate(
+                isOfTenant ? meters.of(limit.who(), nowMs) : meter(meters, limit.who(), client, nowMs),
+                limit.perSecond());
+    }
+
+    /// Counts an amount, and returns the longest wait.
+    private static long record(List<Rate> rates, double amount, long nowMs) {
+        long throttleMs = 0;
+        for (Rate rate : rates) {
+            rate.meter().record(amount, nowMs);
+            throttleMs = Math.max(throttleMs, rate.meter().throttleMs(rate.perSecond(), nowMs));
+        }
+        return throttleMs;
+    }
+
+    private void count(Client client, Function<TenantTraffic, LongAdder> counter, long amount) {
+        client.tenant()
+                .ifPresent(
+                        tenant -> counter.apply(metrics.ofTenant(tenant.name())).add(amount));
+    }
+
+    /// Counts something and says how long to wait, on the shard that owns the rates.
     @FunctionalInterface
     private interface Charge {
-        long throttleMs(SlidingRate rate, double perSecond, long nowMs);
+        long throttleMs(List<Rate> rates, long nowMs);
     }
 
     private int throttled(QuotaKey key, long throttleMs) {
@@ -168,9 +216,25 @@ public final class ClientQuotaManager {
         return (int) Math.min(Integer.MAX_VALUE, throttleMs);
     }
 
+    /// The client's own, and its tenant's.
+    private List<QuotaLimit> limits(QuotaKey key, Client client) {
+        var all = new ArrayList<QuotaLimit>();
+        limit(key, client).ifPresent(all::add);
+        client.tenant().flatMap(tenant -> tenant.rate(key)).ifPresent(all::add);
+        return all;
+    }
+
+    /// Tenants that use the same client id do not share its quota.
     private Optional<QuotaLimit> limit(QuotaKey key, Client client) {
         var quotas = metadata.image().quotas();
-        return quotas.isEmpty() ? Optional.empty() : quotas.limit(key, client.user(), client.id());
+        return quotas.isEmpty()
+                ? Optional.empty()
+                : quotas.limit(key, client.user(), client.id())
+                        .map(limit -> client.tenant().isPresent()
+                                        && limit.who().user().isEmpty()
+                                ? new QuotaLimit(
+                                        new Sharers(key, client.owner() + ANY_USER, client.id()), limit.perSecond())
+                                : limit);
     }
 
     /// What one request may still do to partitions, and how long its client has to wait after it.
@@ -178,12 +242,12 @@ public final class ClientQuotaManager {
     /// Thread-safety: none; owned by the controller's shard.
     public final class Mutations implements ControllerMutationQuota {
         private final Optional<QuotaLimit> limit;
-        private final String user;
+        private final Client client;
         private final boolean strict;
         private long throttleMs;
 
-        private Mutations(Optional<QuotaLimit> limit, String user, boolean strict) {
-            this.user = user;
+        private Mutations(Optional<QuotaLimit> limit, Client client, boolean strict) {
+            this.client = client;
             this.limit = limit;
             this.strict = strict;
         }
@@ -195,7 +259,7 @@ public final class ClientQuotaManager {
 
         private boolean admits(QuotaLimit quota, int partitions) {
             long nowMs = TimeUnit.NANOSECONDS.toMillis(shards.first().nanoTime());
-            TokenBucket bucket = meter(mutations, quota.who(), user, nowMs);
+            TokenBucket bucket = meter(mutations, quota.who(), client, nowMs);
             if (strict) {
                 throttleMs = bucket.throttleMs(quota.perSecond(), nowMs);
                 if (throttleMs > 0) {
