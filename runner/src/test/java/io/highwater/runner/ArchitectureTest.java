@@ -48,6 +48,7 @@ class ArchitectureTest {
         redis     | ''
         redrive   | ''
         secure    | postgres
+        tenant    | ''
         """)
     void aPackageUsesOnlyThoseBelowIt(String name, String below) {
         var allowed =

@@ -35,6 +35,7 @@ import picocli.CommandLine.UseDefaultConverter;
             ScaleCommand.class,
             NewCommand.class,
             BrokerCommand.class,
+            TenantCommand.class,
             RedriveCommand.class,
             ReconcileCommand.class,
             RebuildCommand.class,

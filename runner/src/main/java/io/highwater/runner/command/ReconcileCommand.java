@@ -75,8 +75,7 @@ final class ReconcileCommand extends PlatformCommand {
     }
 
     private static boolean agrees(long count) {
-        var answer = IO.readln("Make these %s repairs? [y/N] ".formatted(count));
-        var agrees = answer != null && answer.strip().matches("(?i)y|yes");
+        var agrees = Confirmation.ask("Make these %s repairs?".formatted(count));
         if (!agrees) {
             System.out.println("They are not made. --yes makes them without asking.");
         }

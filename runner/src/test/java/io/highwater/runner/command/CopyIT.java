@@ -1,13 +1,12 @@
 package io.highwater.runner.command;
 
+import static io.highwater.runner.command.CommandOutput.highwater;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.runner.Main;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,21 +169,6 @@ class CopyIT {
                 List.of("copy", "--from", source.bootstrapServers(), "--to", target.bootstrapServers()));
         arguments.addAll(List.of(options));
         return highwater(arguments.toArray(String[]::new));
-    }
-
-    /// The exit code and the output of a call.
-    private static String highwater(String... arguments) {
-        var output = new ByteArrayOutputStream();
-        var usualOutput = System.out;
-        var usualErrors = System.err;
-        try (var stream = new PrintStream(output, true, UTF_8)) {
-            System.setOut(stream);
-            System.setErr(stream);
-            return Commands.run(arguments) + " " + output.toString(UTF_8);
-        } finally {
-            System.setOut(usualOutput);
-            System.setErr(usualErrors);
-        }
     }
 
     private Broker broker(String name) {

@@ -1,0 +1,163 @@
+package io.highwater.runner.command;
+
+import static io.highwater.runner.command.CommandOutput.highwater;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.broker.server.Broker;
+import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.runner.Main;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+class TenantCommandIT {
+    @TempDir
+    Path directory;
+
+    private Broker broker;
+    private Path login;
+
+    @BeforeEach
+    void start() throws IOException {
+        broker = Broker.start(BrokerConfig.of(Map.of(
+                "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms", "SCRAM-SHA-512",
+                "highwater.scram.users", "SCRAM-SHA-512=[name=operator,password=secret]",
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users", "User:operator",
+                "highwater.http.port", "-1",
+                "log.dirs", directory.resolve("broker").toString())));
+        logIn("operator", "secret");
+    }
+
+    @AfterEach
+    void stop() {
+        broker.close();
+    }
+
+    @Test
+    void aTenantIsCreatedUsedChangedAndDeleted() throws Exception {
+        String created =
+                tenant("create team-a --admin alice --user User:CN=bob,O=shop --max-connections 50 --new-passwords");
+        try (var alice = Admin.create(client("alice", passwordIn(created)))) {
+            alice.createTopics(List.of(new NewTopic("orders", 3, (short) 1)))
+                    .all()
+                    .get();
+        }
+        assertThat(tenant("list"))
+                .contains("1 topic(s) with 3 partition(s)")
+                .containsPattern("user +CN=bob,O=shop")
+                .containsPattern("max-connections +50");
+
+        assertThat(tenant("update team-a --remove CN=bob,O=shop --max-partitions 2 --max-connections none"))
+                .startsWith("0 ")
+                .contains("They stay");
+        assertThat(tenant("list")).contains("locked user: CN=bob,O=shop").doesNotContain("max-connections");
+
+        assertThat(deleteWithoutAnAnswer()).contains("[y/N]", "It is not deleted");
+        assertThat(tenant("delete team-a --yes")).startsWith("0 ");
+        assertThat(tenant("release alice")).startsWith("0 ");
+        assertThat(tenant("list")).contains("there are no tenants").doesNotContain("alice");
+    }
+
+    @Test
+    void aWrongCallSaysWhy() throws IOException {
+        String created = tenant("create team-a --admin alice --new-passwords");
+
+        Map.of(
+                        "create team-a",
+                        "exists",
+                        "create Team.B",
+                        "lower-case",
+                        "create team-b --user alice",
+                        "is in tenant 'team-a'",
+                        "create team-b --admin operator",
+                        "super users",
+                        "update team-a --max-partitions many",
+                        "whole number",
+                        "update team-a --remove carol",
+                        "has no user",
+                        "update team-a --user bob --admin bob",
+                        "twice",
+                        "delete team-b --yes",
+                        "no tenant",
+                        "release alice",
+                        "not locked")
+                .forEach((call, reason) ->
+                        assertThat(tenant(call)).startsWith("1 highwater: ").contains(reason));
+        logIn("alice", passwordIn(created));
+        assertThat(tenant("create team-b")).startsWith("1 ").contains("may not manage tenants");
+    }
+
+    private static String passwordIn(String output) {
+        assertThat(output).startsWith("0 ");
+        return Pattern.compile("password of alice: (\\w+)")
+                .matcher(output)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private String tenant(String call) {
+        return highwater(arguments(call).toArray(String[]::new));
+    }
+
+    private String deleteWithoutAnAnswer() throws IOException {
+        var java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+        Process runner = new ProcessBuilder(
+                        Stream.concat(java, arguments("delete team-a")).toList())
+                .redirectErrorStream(true)
+                .start();
+        runner.getOutputStream().close();
+        return new String(runner.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private Stream<String> arguments(String call) {
+        return Stream.concat(
+                Stream.of(("tenant " + call).split(" ")),
+                Stream.of(
+                        "--bootstrap-servers",
+                        broker.bootstrapServers(),
+                        "--command-config",
+                        login.toString(),
+                        "--data",
+                        directory.toString()));
+    }
+
+    private void logIn(String user, String password) throws IOException {
+        login = Files.write(
+                directory.resolve("client.properties"),
+                client(user, password).entrySet().stream().map(Object::toString).toList());
+    }
+
+    private Map<String, Object> client(String user, String password) {
+        return Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
+                        .formatted(user, password));
+    }
+}
