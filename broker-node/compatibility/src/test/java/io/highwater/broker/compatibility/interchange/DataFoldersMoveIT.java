@@ -1,10 +1,21 @@
 package io.highwater.broker.compatibility.interchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -14,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DataFoldersMoveIT {
     private static final int NODES = 3;
+    private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     @TempDir
     private Path directory;
@@ -24,6 +36,8 @@ class DataFoldersMoveIT {
             var content = new ClusterContent(cluster.bootstrapServers());
             cluster.runThisBroker();
             content.add("ours", NODES);
+            createTenant(cluster);
+            var tenants = tenants(cluster);
 
             cluster.runApacheKafka();
             content.assertWhole();
@@ -31,6 +45,7 @@ class DataFoldersMoveIT {
 
             cluster.runThisBroker();
             content.assertWhole();
+            assertThat(tenants(cluster)).isEqualTo(tenants);
             content.add("ours-again", NODES);
             assertThat(cluster.damageReports()).isEmpty();
         }
@@ -55,9 +70,41 @@ class DataFoldersMoveIT {
         }
     }
 
+    private static void createTenant(MovingCluster cluster) throws Exception {
+        var changes = Stream.of(
+                        new ConfigEntry("highwater.tenant.red.state", "active"),
+                        new ConfigEntry("highwater.tenant.red.max.connections", "5"),
+                        new ConfigEntry("highwater.tenant-user.CN=alice,O=shop", "admin:red"))
+                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                .toList();
+        try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            admin.incrementalAlterConfigs(Map.of(ALL_BROKERS, changes)).all().get();
+        }
+    }
+
+    private static Set<ConfigEntry> tenants(MovingCluster cluster) {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            return await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            () ->
+                                    admin
+                                            .describeConfigs(List.of(ALL_BROKERS))
+                                            .all()
+                                            .get()
+                                            .get(ALL_BROKERS)
+                                            .entries()
+                                            .stream()
+                                            .filter(entry -> entry.name().startsWith("highwater.tenant"))
+                                            .collect(Collectors.toSet()),
+                            found -> !found.isEmpty());
+        }
+    }
+
     private ApacheKafkaSettings settings() {
         return ApacheKafkaSettings.in(directory)
                 .withNodes(NODES)
+                .withProperty("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .withProperty("super.users", "User:ANONYMOUS")
                 .withProperty("offsets.topic.num.partitions", "1")
                 .withProperty("transaction.state.log.num.partitions", "1")
                 .withProperty("share.coordinator.state.topic.num.partitions", "1")
