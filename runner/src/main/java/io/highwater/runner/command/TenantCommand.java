@@ -129,6 +129,13 @@ final class TenantCommand extends PlatformCommand {
             }
             admin.delete(tenant);
             System.out.println("deleted the tenant %s; its users are locked".formatted(name));
+            List<String> left = admin.deleteShareGroups(
+                    tenant, () -> System.out.println("waiting for the members of its share groups to time out"));
+            if (!left.isEmpty()) {
+                throw new PlatformException(
+                        "%s share group(s) with the prefix %s still have members; delete them later with kafka-share-groups.sh"
+                                .formatted(left.size(), tenant.prefix()));
+            }
             return 0;
         }
     }

@@ -22,9 +22,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -41,6 +44,7 @@ public final class TenantAdmin implements AutoCloseable {
     private static final String LOCKED = "locked";
     private static final int TIMEOUT_MS = 30_000;
     private static final int POLL_MS = 100;
+    private static final Duration SESSIONS_END = Duration.ofSeconds(75);
     private static final int SCRAM_ITERATIONS = 4_096;
     private static final int PASSWORD_BYTES = 24;
 
@@ -135,6 +139,36 @@ public final class TenantAdmin implements AutoCloseable {
         }
     }
 
+    /// Deletes the share groups of a deleted tenant, which unlike its other groups never expire. Waits for the
+    /// sessions of their members to end.
+    ///
+    /// @param onWait runs once, if there are members
+    /// @return the stored names of those that are left
+    public List<String> deleteShareGroups(TenantDescription tenant, Runnable onWait) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + SESSIONS_END.toNanos();
+        List<String> left = deleteEmptyShareGroups(tenant);
+        if (!left.isEmpty()) {
+            onWait.run();
+        }
+        while (!left.isEmpty() && System.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(Duration.ofSeconds(1));
+            left = deleteEmptyShareGroups(tenant);
+        }
+        return left;
+    }
+
+    private List<String> deleteEmptyShareGroups(TenantDescription tenant) throws InterruptedException {
+        var byEmptiness = get(
+                        admin.listGroups(ListGroupsOptions.forShareGroups()).all())
+                .stream()
+                .filter(group -> group.groupId().startsWith(tenant.prefix()))
+                .collect(Collectors.partitioningBy(
+                        group -> group.groupState().equals(Optional.of(GroupState.EMPTY)),
+                        Collectors.mapping(GroupListing::groupId, Collectors.toList())));
+        get(admin.deleteShareGroups(byEmptiness.getOrDefault(true, List.of())).all());
+        return byEmptiness.getOrDefault(false, List.of());
+    }
+
     /// Makes a locked user a user of the whole cluster again.
     public void release(String user) throws InterruptedException {
         if (!lockedUsers().contains(user)) {
@@ -185,6 +219,7 @@ public final class TenantAdmin implements AutoCloseable {
     private static TenantDescription read(Map<String, String> settings, String name) {
         Map<String, String> own = under(settings, key(name, ""));
         String prefix = Objects.requireNonNull(own.remove("prefix"));
+        own.remove("former");
         boolean isDeleting = !"active".equals(own.remove("state"));
         return new TenantDescription(
                 name,

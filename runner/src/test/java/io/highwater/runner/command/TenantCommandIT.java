@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +34,24 @@ class TenantCommandIT {
     @BeforeEach
     void start() throws IOException {
         broker = Broker.start(BrokerConfig.of(Map.of(
-                "listeners", "SASL_PLAINTEXT://127.0.0.1:0",
-                "sasl.enabled.mechanisms", "SCRAM-SHA-512",
-                "highwater.scram.users", "SCRAM-SHA-512=[name=operator,password=secret]",
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users", "User:operator",
-                "highwater.http.port", "-1",
-                "log.dirs", directory.resolve("broker").toString())));
+                "listeners",
+                "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms",
+                "SCRAM-SHA-512",
+                "highwater.scram.users",
+                "SCRAM-SHA-512=[name=operator,password=secret]",
+                "authorizer.class.name",
+                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users",
+                "User:operator",
+                "highwater.http.port",
+                "-1",
+                "offsets.topic.num.partitions",
+                "1",
+                "share.coordinator.state.topic.num.partitions",
+                "1",
+                "log.dirs",
+                directory.resolve("broker").toString())));
         logIn("operator", "secret");
     }
 
@@ -56,6 +68,9 @@ class TenantCommandIT {
             alice.createTopics(List.of(new NewTopic("orders", 3, (short) 1)))
                     .all()
                     .get();
+            alice.alterShareGroupOffsets("queue", Map.of(new TopicPartition("orders", 0), 0L))
+                    .all()
+                    .get();
         }
         assertThat(tenant("list"))
                 .contains("1 topic(s) with 3 partition(s)")
@@ -69,6 +84,9 @@ class TenantCommandIT {
 
         assertThat(deleteWithoutAnAnswer()).contains("[y/N]", "It is not deleted");
         assertThat(tenant("delete team-a --yes")).startsWith("0 ");
+        try (var operator = Admin.create(client("operator", "secret"))) {
+            assertThat(operator.listGroups().all().get()).isEmpty();
+        }
         assertThat(tenant("release alice")).startsWith("0 ");
         assertThat(tenant("list")).contains("there are no tenants").doesNotContain("alice");
     }

@@ -161,7 +161,11 @@ public final class BrokerNode implements AutoCloseable {
         this.node = new Node(
                 shards,
                 metadata,
-                new Partitions(shards, (int) limits.capacity(Limit.PRODUCERS), limits.usage(Limit.PRODUCERS)),
+                new Partitions(
+                        shards,
+                        (int) limits.capacity(Limit.PRODUCERS),
+                        limits.usage(Limit.PRODUCERS),
+                        topic -> metadata.tenantOwning(topic).orElse(topic)),
                 new GroupCoordinatorService(
                         shards,
                         environment.background(),

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -67,7 +68,7 @@ class TenantIsolationIT {
 
     @BeforeAll
     static void giveTheVictimAMemberAndAnOpenTransaction() throws Exception {
-        cluster = new TenantCluster(directory, 1, VICTIM, "intruder", "stranger", "forger");
+        cluster = new TenantCluster(directory, 1, VICTIM, "intruder", "stranger", "forger", "owner");
         prefix = cluster.create(VICTIM);
         cluster.send(VICTIM, NAME, "first");
         consumer = cluster.consumer(VICTIM, Map.of("group.id", NAME, "enable.auto.commit", false));
@@ -84,10 +85,7 @@ class TenantIsolationIT {
                         new ResourcePattern(ResourceType.TOPIC, NAME, PatternType.LITERAL),
                         new AccessControlEntry("User:*", "*", AclOperation.ALL, AclPermissionType.ALLOW))))
                 .all());
-        var id = join(admin.describeTopics(List.of(NAME)).allTopicNames())
-                .get(NAME)
-                .topicId();
-        topicId = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        topicId = topicIdOf(VICTIM);
         producerId = join(admin.describeTransactions(List.of(NAME)).description(NAME))
                 .producerId();
         try (var client = cluster.connect(VICTIM, 1)) {
@@ -156,6 +154,23 @@ class TenantIsolationIT {
     }
 
     @Test
+    void aTenantsOwnResourcesHavePlainNamesInEveryAnswer() throws Exception {
+        String own = cluster.create("owner");
+        cluster.send("owner", NAME, "own");
+
+        List<String> answers = askAll(
+                "owner",
+                new TargetedRequests(NAME, topicIdOf("owner"), -1, "member"),
+                key -> key != ApiKey.DELETE_TOPICS);
+
+        assertThat(answers)
+                .noneMatch(answer -> answer.contains(own))
+                .filteredOn(answer -> answer.contains(" FetchResponse"))
+                .isNotEmpty()
+                .allMatch(answer -> answer.contains("highWatermark=1,"));
+    }
+
+    @Test
     void theClustersApisAreDenied() throws Exception {
         var own = new TargetedRequests(NAME, topicId, producerId, "member");
         try (var client = cluster.connect(VICTIM, 1)) {
@@ -187,7 +202,9 @@ class TenantIsolationIT {
         cluster.createTopic("forger", NAME, 1);
         var request =
                 new TargetedRequests(NAME, Uuid.ZERO, producerId, "").request(ApiKey.TXN_OFFSET_COMMIT, (short) 5);
-        try (var client = cluster.connect("forger", 1)) {
+        try (var client = cluster.connect("forger", 1);
+                var own = cluster.producer("forger", Map.of("transactional.id", NAME))) {
+            own.initTransactions();
             assertThat(ask(client, request, 5).toString())
                     .contains("errorCode=" + ErrorCode.INVALID_PRODUCER_ID_MAPPING.code());
         }
@@ -197,25 +214,36 @@ class TenantIsolationIT {
         cluster.create(tenant);
         // Topics of its own would hide the victim's names.
         cluster.set(tenant, "max.partitions", 0);
+        List<String> answers = askAll(tenant, target, _ -> true);
+        cluster.set(tenant, "state", "deleted");
+        return answers.stream()
+                .map(answer -> answer.replace(target.name(), "<name>")
+                        .replace(target.topicId().toString(), "<id>")
+                        .replace(tenant, "<tenant>")
+                        .replaceAll("producerId=\\d+", "<producer>"))
+                .toList();
+    }
+
+    private static List<String> askAll(String user, TargetedRequests target, Predicate<ApiKey> isWanted)
+            throws Exception {
         var answers = new ArrayList<String>();
-        try (var client = cluster.connect(tenant, 1)) {
+        try (var client = cluster.connect(user, 1)) {
             for (var api : apis) {
                 ApiKey key = ApiKey.of(api.apiKey()).orElseThrow();
-                for (short version = (short) Math.max(key.minVersion(), api.minVersion());
-                        version <= api.maxVersion();
-                        version++) {
-                    answers.add(version + " "
-                            + ask(client, target.request(key, version), version)
-                                    .toString()
-                                    .replace(target.name(), "<name>")
-                                    .replace(target.topicId().toString(), "<id>")
-                                    .replace(tenant, "<tenant>")
-                                    .replaceAll("producerId=\\d+", "<producer>"));
+                int oldest = Math.max(key.minVersion(), api.minVersion());
+                for (int version = oldest; isWanted.test(key) && version <= api.maxVersion(); version++) {
+                    answers.add(version + " " + ask(client, target.request(key, (short) version), version));
                 }
             }
         }
-        cluster.set(tenant, "state", "deleted");
         return answers;
+    }
+
+    private static Uuid topicIdOf(String tenant) {
+        var id = join(cluster.admin(tenant).describeTopics(List.of(NAME)).allTopicNames())
+                .get(NAME)
+                .topicId();
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
     private static String victimsState() {

@@ -16,6 +16,8 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.highwater.broker.protocol.message.MetadataRequest;
+import io.highwater.broker.protocol.message.ShareFetchRequest;
+import io.highwater.broker.protocol.message.ShareFetchResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,7 +155,7 @@ class TenantsIT {
     }
 
     @Test
-    void deadLettersStayInTheTenantUnderPlainNames() {
+    void deadLettersStayInTheTenantUnderPlainNames() throws Exception {
         cluster.configure(
                 RED,
                 new ConfigResource(ConfigResource.Type.GROUP, GROUP),
@@ -178,6 +180,8 @@ class TenantsIT {
                             .listShareGroupOffsets(Map.of(GROUP, new ListShareGroupOffsetsSpec()))
                             .partitionsToOffsetInfo(GROUP)))
                     .containsOnlyKeys(PARTITION);
+            assertThat(cluster.metric("highwater_tenant_limit_used{tenant=\"red\",limit=\"share_states\"}"))
+                    .isPositive();
         }
     }
 
@@ -303,7 +307,7 @@ class TenantsIT {
 
     @Test
     void aTenantFillsOnlyItsShareOfATable() throws Exception {
-        String longName = "g".repeat(9_000);
+        String longName = "g".repeat(990);
         cluster.set(RED, "memory.percentage", 1);
         commit(RED, GROUP);
 
@@ -313,7 +317,7 @@ class TenantsIT {
                         .forEach(index -> cluster.configure(
                                 RED,
                                 new ConfigResource(ConfigResource.Type.GROUP, longName + index),
-                                Map.of("share.auto.offset.reset", "earliest"))))
+                                Map.of("errors.deadletterqueue.topic.name", "d".repeat(9_000)))))
                 .hasMessageContaining("tenant 'red' has no more room");
 
         commit(RED, GROUP);
@@ -323,6 +327,30 @@ class TenantsIT {
             assertThat(cluster.metric("highwater_tenant_limit_used{tenant=\"red\",limit=\"%s\"}".formatted(limit)))
                     .isBetween(share / 2, share);
         }
+    }
+
+    @Test
+    void aTenantTakesOnlyItsShareOfTheShareSessions() throws Exception {
+        cluster.set(RED, "memory.percentage", 1);
+        try (var red = cluster.connect(RED, 1);
+                var blue = cluster.connect(BLUE, 1)) {
+            for (int member = 0; member < 20; member++) {
+                assertThat(openSession(red, member)).isEqualTo(ErrorCode.NONE);
+            }
+
+            assertThat(openSession(red, 20)).isEqualTo(ErrorCode.SHARE_SESSION_LIMIT_REACHED);
+            assertThat(openSession(blue, 20)).isEqualTo(ErrorCode.NONE);
+        }
+    }
+
+    @Test
+    void aRequestCannotMakeABatchOfMetadataThatIsTooLarge() {
+        var acls = IntStream.range(0, 2_500)
+                .mapToObj(index -> allow(ResourceType.GROUP, "g".repeat(1_900) + index, AclOperation.READ))
+                .toList();
+
+        assertThatThrownBy(() -> join(cluster.admin(RED).createAcls(acls).all()))
+                .hasMessageContaining("split it");
     }
 
     @Test
@@ -352,9 +380,15 @@ class TenantsIT {
         }
     }
 
+    private static ErrorCode openSession(RawClient client, int member) throws IOException {
+        return ErrorCode.of(((ShareFetchResponse)
+                        ask(client, new ShareFetchRequest().groupId(GROUP).memberId("m" + member), 1))
+                .errorCode());
+    }
+
     private void commit(String user, String group) {
         join(cluster.admin(user)
-                .alterConsumerGroupOffsets(group, Map.of(PARTITION, new OffsetAndMetadata(1)))
+                .alterConsumerGroupOffsets(group, Map.of(PARTITION, new OffsetAndMetadata(1, "m".repeat(4_000))))
                 .all());
     }
 

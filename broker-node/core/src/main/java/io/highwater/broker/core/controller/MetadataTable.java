@@ -60,14 +60,19 @@ public enum MetadataTable {
         };
     }
 
-    /// The part of that which belongs to a tenant.
+    /// The part of that which belongs to a tenant. A name counts for each of its settings, as in a snapshot.
     public long bytes(MetadataImage image, Tenant tenant) {
         return switch (this) {
             case USERS -> sum(tenant.acls().byId().values(), MetadataTable::bytes);
             case CONFIGS ->
                 sum(
                         image.configs().entrySet(),
-                        one -> tenant.owns(one.getKey()) ? entry(one.getKey().name()) + bytes(one.getValue()) : 0);
+                        one -> tenant.owns(one.getKey())
+                                ? entry()
+                                        + (long) one.getValue().size()
+                                                * one.getKey().name().length()
+                                        + bytes(one.getValue())
+                                : 0);
             case TOKENS, QUOTAS, BROKERS -> 0;
         };
     }

@@ -37,7 +37,11 @@ class TenantsTest {
                             "authorizer.class.name",
                             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                             "super.users",
-                            "User:a; User:node")));
+                            "User:a; User:node"),
+                    1_500,
+                    100,
+                    0,
+                    100));
 
     @Test
     void nothingFallsIntoATenantByItsName() {
@@ -141,6 +145,17 @@ class TenantsTest {
     }
 
     @Test
+    void aTenantWithoutALimitLeavesReplicasForOthers() {
+        Namespace red = create("red").namespace();
+
+        assertThat(cluster.create(Cluster.topic(red.qualify("a"), 81, 1)).errorMessage())
+                .contains("too few replicas");
+        assertThat(cluster.create(Cluster.topic(red.qualify("a"), 80, 1)).errorCode())
+                .isZero();
+        assertThat(cluster.create(Cluster.topic("other", 20, 1)).errorCode()).isZero();
+    }
+
+    @Test
     void aLargeTenantIsDeletedInStepsAndTakesNoMoreTopics() {
         Namespace red = create("red").namespace();
         cluster.commit(IntStream.range(0, 6_000)
@@ -157,6 +172,8 @@ class TenantsTest {
                 .isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         assertThat(cluster.image.topics()).isEmpty();
         assertThat(set(cluster, state, "active")).isNull();
+        assertThat(cluster.error(cluster.create(Cluster.topic(red.qualify("later"), 1, 1))))
+                .isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         assertThat(cluster.image
                         .tenants()
                         .member("red-admin")

@@ -30,6 +30,7 @@ public record TenantGauges(Node node, QuotaMetrics traffic) {
             Limit.GROUPS,
             Limit.SHARE_SESSIONS,
             Limit.SHARE_LOCKS,
+            Limit.SHARE_STATES,
             Limit.TRANSACTIONAL_IDS,
             Limit.OPEN_TRANSACTIONS,
             Limit.USERS,

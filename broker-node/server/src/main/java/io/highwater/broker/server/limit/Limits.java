@@ -84,7 +84,6 @@ public final class Limits {
         return tenants.get()
                 .member(user)
                 .map(Tenant.Member::tenant)
-                .filter(Tenant::isActive)
                 .map(Tenant::owner)
                 .orElse(user + " on " + listener);
     }

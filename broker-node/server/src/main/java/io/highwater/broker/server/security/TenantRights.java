@@ -11,8 +11,8 @@ import java.util.Optional;
 /// @param inside  decides about the tenant's resources, by the names that its clients use
 /// @param outside denies everything, and logs that
 record TenantRights(Tenant.Member member, Rights inside, Rights outside) implements Rights {
-    /// With a prefix, a longer id might not fit into the string of a record.
-    private static final int MAX_NAME_LENGTH = 10_000;
+    /// Records repeat a group's id for each of its settings and partitions, in logs that all tenants share.
+    private static final int MAX_NAME_LENGTH = 1_000;
 
     @Override
     public boolean has(AclOperation operation, ResourceType type, String name) {

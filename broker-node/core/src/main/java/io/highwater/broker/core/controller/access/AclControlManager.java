@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
 public record AclControlManager(Predicate<String> isRange, RandomGenerator random) {
     private static final int MAX_ACLS = 100_000;
     private static final int MAX_CHARACTERS = 2_000;
+
+    /// Each filter is compared with each ACL, on a thread that all tenants share.
+    private static final int MAX_TENANT_ACLS = 10_000;
+
+    private static final int MAX_TENANT_FILTERS = 1_000;
     private static final String UNKNOWN_CODE = "The filter has an unknown type, pattern, operation or permission.";
     private static final ApiError TOO_MANY = new ApiError(
             ErrorCode.POLICY_VIOLATION,
@@ -101,13 +106,15 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
             return Optional.empty();
         }
         if (!acl.pattern().type().isNamespaced()) {
-            return Optional.of(new ApiError(
-                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
-                    "A tenant has ACLs for topics, groups and transactional ids only."));
+            return Optional.of(
+                    new ApiError(
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                            "A tenant has ACLs for topics, groups and transactional ids only. Its producers need no --idempotent."));
         }
         long all = image.security().acls().byId().size() + added;
         boolean hasRoom = image.tenants()
                 .containing(acl.pattern().name())
+                .filter(tenant -> tenant.acls().byId().size() + added <= MAX_TENANT_ACLS)
                 .filter(tenant ->
                         tenant.mayHold(MAX_ACLS, all, tenant.acls().byId().size() + added))
                 .isPresent();
@@ -166,8 +173,17 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
             MetadataImage image, Namespace namespace, DeleteAclsRequest request) {
         var removed = new ArrayList<Uuid>();
         var response = new DeleteAclsResponse();
+        boolean hasTooMany =
+                !namespace.equals(Namespace.ROOT) && request.filters().size() > MAX_TENANT_FILTERS;
         for (var wanted : request.filters()) {
-            response.filterResults().add(delete(visible(image, namespace), AclFilter.of(wanted), removed));
+            response.filterResults()
+                    .add(
+                            hasTooMany
+                                    ? new DeleteAclsFilterResult()
+                                            .errorCode(ErrorCode.POLICY_VIOLATION.code())
+                                            .errorMessage("A tenant's request has at most %s filters."
+                                                    .formatted(MAX_TENANT_FILTERS))
+                                    : delete(visible(image, namespace), AclFilter.of(wanted), removed));
         }
         return new ControllerResult<>(
                 removed.stream()

@@ -11,6 +11,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.metadata.RemoveAccessControlEntryRecord;
 import io.highwater.broker.protocol.metadata.RemoveTopicRecord;
 import io.highwater.broker.protocol.wire.Namespace;
+import io.highwater.broker.settings.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -18,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 record TenantControlManager(ControllerSettings settings, RandomGenerator random) {
     /// A deletion is one batch of the metadata log. What does not fit waits for the next request.
     private static final int MAX_DELETION_BYTES = 256 * 1024;
+
+    private static final int MAX_FORMER_PREFIXES = 100;
 
     /// @param values new values by key; null removes a key
     Optional<ApiError> check(MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
@@ -46,19 +51,16 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
     List<MetadataRecord> consequences(
             MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
         var records = new ArrayList<MetadataRecord>();
-        changes(image, resource, values)
-                .forEach((key, state) -> TenantKeys.property(key)
-                        .filter(property -> property.name().equals(TenantKeys.STATE))
-                        .map(TenantKeys.Property::tenant)
-                        .ifPresent(name -> {
-                            String prefixKey = TenantKeys.of(name, TenantKeys.PREFIX);
-                            if (TenantKeys.DELETED.equals(state)) {
-                                records.addAll(delete(
-                                        image, image.tenants().named(name).orElseThrow()));
-                            } else if (state != null && !values.containsKey(prefixKey)) {
-                                records.add(setting(prefixKey, newPrefix(image, name)));
-                            }
-                        }));
+        for (var change : changes(image, resource, values).entrySet()) {
+            Optional<String> tenant = TenantKeys.property(change.getKey())
+                    .filter(property -> property.name().equals(TenantKeys.STATE))
+                    .map(TenantKeys.Property::tenant);
+            if (TenantKeys.ACTIVE.equals(change.getValue())) {
+                tenant.ifPresent(name -> records.addAll(create(image, name, values.keySet())));
+            } else if (TenantKeys.DELETED.equals(change.getValue())) {
+                tenant.flatMap(image.tenants()::named).ifPresent(found -> records.addAll(delete(image, found)));
+            }
+        }
         return records;
     }
 
@@ -70,6 +72,26 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
                         || Objects.equals(
                                 values.get(key), image.config(resource).get(key)));
         return changes;
+    }
+
+    /// The groups and transactional ids of a predecessor take days to expire, and stay closed meanwhile.
+    private List<MetadataRecord> create(MetadataImage image, String name, Set<String> givenKeys) {
+        var records = new ArrayList<MetadataRecord>();
+        image.tenants().named(name).ifPresent(predecessor -> {
+            String key = TenantKeys.of(name, TenantKeys.FORMER);
+            var earlier = Setting.nonEmptyElements(
+                    image.config(ConfigResource.allBrokers()).getOrDefault(key, ""));
+            records.add(setting(
+                    key,
+                    Stream.concat(Stream.of(predecessor.namespace().prefix()), earlier.stream())
+                            .limit(MAX_FORMER_PREFIXES)
+                            .collect(Collectors.joining(","))));
+        });
+        String prefixKey = TenantKeys.of(name, TenantKeys.PREFIX);
+        if (!givenKeys.contains(prefixKey)) {
+            records.add(setting(prefixKey, newPrefix(image, name)));
+        }
+        return records;
     }
 
     /// Random, so that the tenant inherits nothing: neither from other users, nor from a former tenant of its name.

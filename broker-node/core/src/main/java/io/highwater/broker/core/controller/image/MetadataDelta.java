@@ -118,9 +118,13 @@ final class MetadataDelta {
 
     /// @param acls with all changes of this batch
     TenantsImage tenants(Acls acls) {
-        return securityRecords.isEmpty() && !changedConfigs.containsKey(ConfigResource.allBrokers())
-                ? tenants
-                : new TenantsImage(configs.getOrDefault(ConfigResource.allBrokers(), new TreeMap<>()), acls);
+        if (securityRecords.isEmpty() && !changedConfigs.containsKey(ConfigResource.allBrokers())) {
+            return tenants;
+        }
+        var settings = configs.getOrDefault(ConfigResource.allBrokers(), new TreeMap<>());
+        return settings.keySet().stream().anyMatch(TenantKeys::contains)
+                ? new TenantsImage(settings, acls)
+                : TenantsImage.EMPTY;
     }
 
     void apply(ApiMessage record) {

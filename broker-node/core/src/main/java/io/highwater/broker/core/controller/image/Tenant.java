@@ -12,8 +12,10 @@ import java.util.Optional;
 /// @param limits   those that are set
 /// @param acls     under the names that its clients use
 public record Tenant(String name, Namespace namespace, boolean isActive, Map<TenantLimit, Long> limits, Acls acls) {
-    /// The tenant of users whose own was deleted, or has removed them. No topic can have its prefix.
-    static final Tenant LOCKED = new Tenant("", new Namespace("locked:"), false, Map.of(), Acls.NONE);
+    /// The tenant of users whose own was deleted, or has removed them. No topic can have its prefix. They connect
+    /// only to hear that they have no rights.
+    static final Tenant LOCKED =
+            new Tenant("(locked)", new Namespace("locked:"), false, Map.of(TenantLimit.CONNECTIONS, 100L), Acls.NONE);
 
     private static final long WHOLE_PERCENT = 100;
 

@@ -10,12 +10,14 @@ import java.util.regex.Pattern;
 /// ```
 /// highwater.tenant.NAME.state    active, deleting or deleted
 /// highwater.tenant.NAME.prefix   NAME.1a2b3c4d.
+/// highwater.tenant.NAME.former   the prefixes of deleted tenants of this name, between commas
 /// highwater.tenant.NAME.LIMIT    see TenantLimit
 /// highwater.tenant-user.USER     member:NAME, admin:NAME or locked
 /// ```
 public final class TenantKeys {
     public static final String STATE = "state";
     public static final String PREFIX = "prefix";
+    public static final String FORMER = "former";
 
     public static final String ACTIVE = "active";
     public static final String DELETING = "deleting";

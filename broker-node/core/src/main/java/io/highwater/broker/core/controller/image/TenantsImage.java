@@ -2,6 +2,7 @@ package io.highwater.broker.core.controller.image;
 
 import io.highwater.broker.core.controller.security.Acls;
 import io.highwater.broker.protocol.wire.Namespace;
+import io.highwater.broker.settings.Setting;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -34,10 +35,17 @@ public final class TenantsImage {
         for (String name : names) {
             Tenant tenant =
                     read(name, property -> settings.getOrDefault(TenantKeys.of(name, property), ""), aclsByPrefix);
+            for (String former :
+                    Setting.nonEmptyElements(settings.getOrDefault(TenantKeys.of(name, TenantKeys.FORMER), ""))) {
+                byPrefix.put(former, new Tenant(name, new Namespace(former), false, Map.of(), Acls.NONE));
+            }
             byName.put(name, tenant);
             byPrefix.put(tenant.namespace().prefix(), tenant);
         }
         settings.forEach((key, value) -> TenantKeys.user(key).ifPresent(user -> members.put(user, readMember(value))));
+        if (!members.isEmpty()) {
+            byPrefix.put(Tenant.LOCKED.owner(), Tenant.LOCKED);
+        }
     }
 
     private static Tenant read(String name, UnaryOperator<String> properties, Map<String, Acls> aclsByPrefix) {

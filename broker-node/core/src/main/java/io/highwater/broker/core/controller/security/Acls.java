@@ -5,6 +5,7 @@ import io.highwater.broker.protocol.Uuid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,13 +86,18 @@ public final class Acls {
 
     /// Whether there could be a resource of this type on which the client may do the operation (KIP-679).
     public boolean allowAny(Client client, AclOperation operation, ResourceType type) {
+        // One denial for each pattern, so that the work does not grow with the square of the rules.
+        var patterns = new HashSet<ResourcePattern>();
+        var denials = new Acls(byId.entrySet().stream()
+                .filter(rule -> !rule.getValue().allows()
+                        && rule.getValue().concerns(client, operation)
+                        && patterns.add(rule.getValue().pattern()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
         return byId.values().stream()
                 .filter(acl -> acl.allows() && acl.pattern().type() == type && acl.concerns(client, operation))
                 // A name under the prefix that only a denial of the whole prefix covers.
                 .map(acl -> acl.pattern().name() + (acl.pattern().patternType() == PatternType.PREFIXED ? "\0" : ""))
-                .anyMatch(name -> decisive(client, operation, type, name)
-                        .filter(Acl::allows)
-                        .isPresent());
+                .anyMatch(name -> !denials.cover(type, name));
     }
 
     private List<Acl> covering(ResourceType type, String name) {

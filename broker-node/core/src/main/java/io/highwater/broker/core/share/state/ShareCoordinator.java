@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The states in one partition of `__share_group_state`. They are always what the records of the local log add up to:
@@ -22,13 +23,21 @@ public final class ShareCoordinator {
 
     private final Map<SharePartitionKey, Stored> states = new LinkedHashMap<>();
     private final Budget memory;
+    private final UnaryOperator<String> ownerOfGroup;
 
-    private record Stored(int snapshotEpoch, ShareState state) {}
+    private record Stored(int snapshotEpoch, ShareState state, String owner) {}
 
     /// The result may be told when the log, with the record, is committed.
     public record Decision(StateResult result, Optional<StateRecord> record) {}
 
+    /// All groups count as one owner.
     public ShareCoordinator(Budget memory) {
+        this(memory, _ -> Budget.ANONYMOUS);
+    }
+
+    /// @param ownerOfGroup whose share of the memory a group takes, by its id
+    public ShareCoordinator(Budget memory, UnaryOperator<String> ownerOfGroup) {
+        this.ownerOfGroup = ownerOfGroup;
         this.memory = memory;
     }
 
@@ -52,7 +61,7 @@ public final class ShareCoordinator {
     /// The same epoch again is a repetition, and must not undo what was consumed since the first.
     private Decision initialize(SharePartitionKey key, @Nullable Stored stored, ShareState initial) {
         if (stored == null) {
-            return memory.admits(Budget.ANONYMOUS, bytes(key, initial))
+            return memory.admits(ownerOfGroup.apply(key.groupId()), bytes(key, initial))
                     ? append(new StateRecord(key, true, 0, initial), initial)
                     : answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
@@ -89,7 +98,7 @@ public final class ShareCoordinator {
             return answer(ErrorCode.NONE);
         }
         if (after.batches().size() > FREE_BATCHES
-                && !memory.admits(Budget.ANONYMOUS, bytes(key, after) - bytes(key, before))) {
+                && !memory.admits(stored.owner, bytes(key, after) - bytes(key, before))) {
             return answer(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
         var update = new ShareState(
@@ -112,9 +121,14 @@ public final class ShareCoordinator {
         if (state == null) {
             put(record.key(), null);
         } else if (record.isSnapshot()) {
-            put(record.key(), new Stored(record.snapshotEpoch(), state));
+            put(
+                    record.key(),
+                    new Stored(
+                            record.snapshotEpoch(),
+                            state,
+                            ownerOfGroup.apply(record.key().groupId())));
         } else if (stored != null) {
-            put(record.key(), new Stored(stored.snapshotEpoch, stored.state.with(state)));
+            put(record.key(), new Stored(stored.snapshotEpoch, stored.state.with(state), stored.owner));
         }
     }
 
@@ -137,9 +151,12 @@ public final class ShareCoordinator {
 
     private void put(SharePartitionKey key, @Nullable Stored after) {
         var before = after == null ? states.remove(key) : states.put(key, after);
-        memory.add(
-                Budget.ANONYMOUS,
-                (after == null ? 0 : bytes(key, after.state)) - (before == null ? 0 : bytes(key, before.state)));
+        if (after != null) {
+            memory.add(after.owner, bytes(key, after.state));
+        }
+        if (before != null) {
+            memory.add(before.owner, -bytes(key, before.state));
+        }
     }
 
     private static long bytes(SharePartitionKey key, ShareState state) {

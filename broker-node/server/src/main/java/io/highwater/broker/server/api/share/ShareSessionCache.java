@@ -3,6 +3,7 @@ package io.highwater.broker.server.api.share;
 import static io.highwater.broker.core.controller.security.AclOperation.READ;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.api.Call;
 import io.highwater.broker.server.runtime.Node;
@@ -69,9 +70,7 @@ final class ShareSessionCache {
 
     /// Takes the place of the member's former session. Empty when there are too many.
     Optional<ShareSession> open(Call call, Key key) {
-        if (!byMember.containsKey(key)
-                && byMember.size()
-                        >= node.groups().shareGroups().configs().live().get(Settings.SHARE_MAX_SESSIONS)) {
+        if (!byMember.containsKey(key) && !hasSlot(call)) {
             return Optional.empty();
         }
         long connectionId = call.connection().id();
@@ -97,6 +96,22 @@ final class ShareSessionCache {
                             call.shard());
         }
         return Optional.of(session);
+    }
+
+    private boolean hasSlot(Call call) {
+        int slots = node.groups().shareGroups().configs().live().get(Settings.SHARE_MAX_SESSIONS);
+        return byMember.size() < slots
+                && call.rights()
+                        .tenant()
+                        .map(tenant -> tenant.mayHold(slots, byMember.size() + 1L, sessionsOf(tenant) + 1))
+                        .orElse(true);
+    }
+
+    private long sessionsOf(Tenant tenant) {
+        return byMember.keySet().stream()
+                .map(Key::groupId)
+                .filter(tenant.namespace()::contains)
+                .count();
     }
 
     /// Starts a further request of a session, on its shard.

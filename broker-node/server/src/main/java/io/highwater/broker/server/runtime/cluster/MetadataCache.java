@@ -4,6 +4,7 @@ import io.highwater.broker.core.controller.image.BrokerImage;
 import io.highwater.broker.core.controller.image.InternalTopics;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.PartitionImage;
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.image.TopicImage;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -78,6 +79,11 @@ public final class MetadataCache {
         image = committed;
         lastKnown = committed;
         committedOffset = nextOffset;
+    }
+
+    /// The [Tenant#owner] of a stored name; empty outside the tenants.
+    public Optional<String> tenantOwning(String name) {
+        return lastKnown.tenants().containing(name).map(Tenant::owner);
     }
 
     /// The name of a topic by its id.

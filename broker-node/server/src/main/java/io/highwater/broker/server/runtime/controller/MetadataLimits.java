@@ -3,6 +3,7 @@ package io.highwater.broker.server.runtime.controller;
 import io.highwater.broker.core.controller.MetadataTable;
 import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.MetadataRecord;
+import io.highwater.broker.core.controller.image.MetadataRecordCodec;
 import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
 import io.highwater.broker.protocol.metadata.ConfigRecord;
@@ -19,6 +20,10 @@ import java.util.stream.Stream;
 ///
 /// Thread-safety: any thread.
 public final class MetadataLimits {
+    /// Half of what Apache Kafka's quorum takes. A much larger batch could not be fetched, and would stop all
+    /// decisions.
+    private static final int MAX_BATCH_BYTES = 4 * 1024 * 1024;
+
     private final Limits limits;
 
     /// What the metrics show.
@@ -32,6 +37,16 @@ public final class MetadataLimits {
     ///
     /// @throws MetadataFullException when the records must not be written
     void check(MetadataImage before, List<MetadataRecord> records, MetadataImage after) {
+        List<Tenant> tenants = tenantsOf(records, after).toList();
+        if (!tenants.isEmpty()
+                && records.stream()
+                                .mapToLong(record -> MetadataRecordCodec.bytes(record).length)
+                                .sum()
+                        > MAX_BATCH_BYTES) {
+            throw new MetadataFullException(
+                    "Nothing was changed: the request takes more than %s bytes of metadata; split it."
+                            .formatted(MAX_BATCH_BYTES));
+        }
         var grown = records.stream()
                 .map(MetadataTable::grownBy)
                 .flatMap(Optional::stream)
@@ -39,7 +54,7 @@ public final class MetadataLimits {
                 .toList();
         for (MetadataTable table : grown) {
             long bytes = table.bytes(after);
-            tenantsOf(records, after).forEach(tenant -> checkShare(table, tenant, before, after));
+            tenants.forEach(tenant -> checkShare(table, tenant, before, after));
             if (table != MetadataTable.TOKENS && bytes > limits.capacity(limit(table)) && bytes > table.bytes(before)) {
                 limits.usage(limit(table)).refused("any");
                 throw new MetadataFullException(
@@ -55,7 +70,7 @@ public final class MetadataLimits {
                     case AccessControlEntryRecord acl -> image.tenants().containing(acl.resourceName()).stream();
                     default -> Stream.empty();
                 })
-                .collect(Collectors.toMap(Tenant::name, tenant -> tenant, (same, _) -> same))
+                .collect(Collectors.toMap(Tenant::owner, tenant -> tenant, (same, _) -> same))
                 .values()
                 .stream();
     }
@@ -63,7 +78,7 @@ public final class MetadataLimits {
     private void checkShare(MetadataTable table, Tenant tenant, MetadataImage before, MetadataImage after) {
         long held = table.bytes(after, tenant);
         long heldBefore = before.tenants()
-                .named(tenant.name())
+                .withOwner(tenant.owner())
                 .map(former -> table.bytes(before, former))
                 .orElse(0L);
         if (held > heldBefore && !tenant.mayHold(limits.capacity(limit(table)), table.bytes(after), held)) {

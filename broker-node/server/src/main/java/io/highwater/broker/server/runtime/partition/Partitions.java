@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The partitions that are led here, each known to its shard only.
@@ -24,9 +25,10 @@ public final class Partitions {
 
     /// @param maxProducers how many idempotent producers are remembered in all partitions together
     /// @param ofProducers  hears how many they are, and when some are forgotten early
-    public Partitions(Shards shards, int maxProducers, Usage ofProducers) {
+    /// @param ownerOfTopic the same for topics that have one share of the producers together
+    public Partitions(Shards shards, int maxProducers, Usage ofProducers, UnaryOperator<String> ownerOfTopic) {
         this.shards = shards;
-        this.producers = new ProducerBudget(maxProducers, ofProducers, shards.first(), this);
+        this.producers = new ProducerBudget(maxProducers, ofProducers, ownerOfTopic, shards.first(), this);
         this.byShard = shards.all().stream()
                 .<Map<TopicPartition, Partition>>map(_ -> new HashMap<>())
                 .toList();

@@ -13,13 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Bounds how many idempotent producers the partitions of a node remember together: a client may begin a new one for
 /// each message. Beyond the limit, those that were silent longest are forgotten, as if they had expired: a partition
 /// takes any sequence from a producer that it does not know. Only the topics with the most producers lose some, so a
-/// client cannot make the node forget the producers of a topic that it may not write to.
+/// client cannot make the node forget the producers of a topic that it may not write to. All topics of a tenant count
+/// as one.
 ///
 /// Thread-safety: any thread.
 final class ProducerBudget {
@@ -28,12 +30,14 @@ final class ProducerBudget {
     private final int room;
 
     private final Usage usage;
+    private final UnaryOperator<String> ownerOfTopic;
     private final Shard home;
     private final Partitions partitions;
     private final AtomicInteger remembered = new AtomicInteger();
     private final AtomicBoolean makingRoom = new AtomicBoolean();
 
-    ProducerBudget(int limit, Usage usage, Shard home, Partitions partitions) {
+    ProducerBudget(int limit, Usage usage, UnaryOperator<String> ownerOfTopic, Shard home, Partitions partitions) {
+        this.ownerOfTopic = ownerOfTopic;
         this.limit = limit;
         this.room = limit / 16 + 1;
         this.usage = usage;
@@ -54,7 +58,7 @@ final class ProducerBudget {
                 .askAll(
                         home,
                         partition -> Map.entry(
-                                partition.id().topic(),
+                                ownerOfTopic.apply(partition.id().topic()),
                                 partition.maintenance().producerActivity().toArray()))
                 .thenCompose(this::forgetOldest)
                 .whenComplete((forgotten, _) -> {
@@ -66,13 +70,13 @@ final class ProducerBudget {
                 });
     }
 
-    /// @param activity for each partition its topic, and when each of its producers was last active
+    /// @param activity for each partition its topic or tenant, and when each of its producers was last active
     private CompletionStage<Integer> forgetOldest(List<Map.Entry<String, long[]>> activity) {
-        Map<String, long[]> byTopic = activity.stream()
+        Map<String, long[]> byOwner = activity.stream()
                 .collect(groupingBy(
                         Map.Entry::getKey,
                         mapping(Map.Entry::getValue, collectingAndThen(toList(), ProducerBudget::sorted))));
-        int[] counts = byTopic.values().stream()
+        int[] counts = byOwner.values().stream()
                 .mapToInt(times -> times.length)
                 .sorted()
                 .toArray();
@@ -83,7 +87,7 @@ final class ProducerBudget {
         int share = share(counts, limit - room);
         return partitions
                 .askAll(home, partition -> {
-                    long[] times = byTopic.get(partition.id().topic());
+                    long[] times = byOwner.get(ownerOfTopic.apply(partition.id().topic()));
                     return times == null || times.length <= share
                             ? 0
                             : partition.maintenance().forgetProducers(times[times.length - share - 1], 0);

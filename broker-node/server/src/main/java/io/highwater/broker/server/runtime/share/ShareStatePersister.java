@@ -50,7 +50,12 @@ public final class ShareStatePersister {
                 topic.name(),
                 node.shards(),
                 node.metadata(),
-                partition -> new ShareCoordinatorShard(partition, new ShareCoordinator(memory), node.background()));
+                partition -> new ShareCoordinatorShard(
+                        partition,
+                        new ShareCoordinator(
+                                memory,
+                                group -> node.metadata().tenantOwning(group).orElse(Budget.ANONYMOUS)),
+                        node.background()));
     }
 
     public CoordinatorRuntime<?> coordinators() {

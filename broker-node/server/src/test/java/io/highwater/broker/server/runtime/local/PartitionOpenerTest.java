@@ -62,7 +62,7 @@ class PartitionOpenerTest {
                             shards,
                             new InlineBackground(),
                             storage,
-                            new Partitions(shards, 1, Usage.UNWATCHED),
+                            new Partitions(shards, 1, Usage.UNWATCHED, topic -> topic),
                             offline,
                             new LogMetrics(new MetricRegistry()),
                             new WithoutRoles())

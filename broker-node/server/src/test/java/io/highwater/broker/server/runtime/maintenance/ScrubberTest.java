@@ -24,7 +24,7 @@ class ScrubberTest {
         var shards = new Shards(List.of(shard));
         var disk = new TroubledDisk();
         Partition partition = StoredPartition.open(disk, directory, shard);
-        var partitions = new Partitions(shards, 1, Usage.UNWATCHED);
+        var partitions = new Partitions(shards, 1, Usage.UNWATCHED, topic -> topic);
         partitions.add(partition);
         var metrics = new LogMetrics(new MetricRegistry());
         disk.fail(1, _ -> true, TroubledDisk::ioError);
