@@ -15,6 +15,8 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.FetchResponse;
 import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest;
+import io.highwater.broker.protocol.message.InitProducerIdRequest;
+import io.highwater.broker.protocol.message.InitProducerIdResponse;
 import io.highwater.broker.protocol.message.MetadataRequest;
 import io.highwater.broker.protocol.message.ShareFetchRequest;
 import io.highwater.broker.protocol.message.ShareFetchResponse;
@@ -258,6 +260,11 @@ class TenantsIT {
             assertThatThrownBy(() ->
                             producer.send(new ProducerRecord<>(ORDERS, "after")).get())
                     .hasCauseInstanceOf(TopicAuthorizationException.class);
+        }
+        try (var locked = cluster.connect(RED, 1)) {
+            assertThat(((InitProducerIdResponse) ask(locked, new InitProducerIdRequest().transactionalId(null), 1))
+                            .errorCode())
+                    .isZero();
         }
         assertThat(cluster.topics(OPERATOR)).noneMatch(name -> name.startsWith(RED));
         assertThat(cluster.topics(BLUE)).containsExactly(ORDERS);

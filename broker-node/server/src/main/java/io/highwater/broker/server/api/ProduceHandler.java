@@ -4,7 +4,6 @@ import static io.highwater.broker.core.controller.security.AclOperation.WRITE;
 import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
 import static io.highwater.broker.core.controller.security.ResourceType.TRANSACTIONAL_ID;
 
-import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.transaction.TransactionVersion;
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
@@ -197,7 +196,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
 
     /// @param id null when the topic id is not known here; it may be that of any topic
     private static ErrorCode denial(Call call, @Nullable String transactionalId, @Nullable TopicPartition id) {
-        if (!call.rights().tenant().map(Tenant::isActive).orElse(true)) {
+        if (call.rights().isLocked()) {
             // After UNKNOWN_TOPIC_ID, the producer of a deleted tenant would try again until its time is up.
             return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         }

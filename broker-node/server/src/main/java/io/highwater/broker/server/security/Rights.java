@@ -20,6 +20,11 @@ public interface Rights {
         return Optional.empty();
     }
 
+    /// Whether its tenant was deleted, or has removed it.
+    default boolean isLocked() {
+        return tenant().filter(tenant -> !tenant.isActive()).isPresent();
+    }
+
     /// Whether the client administers its tenant.
     default boolean isTenantAdmin() {
         return false;

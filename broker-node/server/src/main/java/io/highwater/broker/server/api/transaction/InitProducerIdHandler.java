@@ -54,7 +54,9 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
             return CompletableFuture.completedFuture(
                     ProducerIdResult.refused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
         }
+        // The Java client repeats a denied request without a pause, so a locked user is denied only when it writes.
         if (transactionalId == null
+                && !call.rights().isLocked()
                 && !call.rights().hasOnAny(WRITE, TOPIC)
                 && !call.rights().allow(IDEMPOTENT_WRITE)) {
             return CompletableFuture.completedFuture(ProducerIdResult.refused(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
