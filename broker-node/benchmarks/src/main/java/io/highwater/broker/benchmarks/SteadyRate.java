@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ObjDoubleConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -33,7 +34,11 @@ final class SteadyRate {
     /// @param label comes before the name of each figure
     static void measure(Turn turn, String label, String topic, int seconds)
             throws InterruptedException, ExecutionException {
-        Map<String, Object> client = turn.client();
+        measure(turn.client(), (name, value) -> turn.add(label + name, value), topic, seconds);
+    }
+
+    static void measure(Map<String, Object> client, ObjDoubleConsumer<String> figures, String topic, int seconds)
+            throws InterruptedException, ExecutionException {
         client.put("linger.ms", 0);
         var partition = new TopicPartition(topic, 0);
         var acknowledgedNs = new long[LEAD_IN + PER_SECOND * seconds];
@@ -54,8 +59,8 @@ final class SteadyRate {
             for (Future<?> answer : answers) {
                 answer.get();
             }
-            report(turn, label + "end to end", beginNs, readNs.get());
-            report(turn, label + "acknowledged", beginNs, acknowledgedNs);
+            report(figures, "end to end", beginNs, readNs.get());
+            report(figures, "acknowledged", beginNs, acknowledgedNs);
         }
     }
 
@@ -70,13 +75,13 @@ final class SteadyRate {
     }
 
     /// What is sent late has waited since it was due.
-    private static void report(Turn turn, String figure, long beginNs, long[] doneNs) {
+    private static void report(ObjDoubleConsumer<String> figures, String figure, long beginNs, long[] doneNs) {
         double[] ms = IntStream.range(LEAD_IN, doneNs.length)
                 .mapToDouble(number -> (doneNs[number] - beginNs - number * PERIOD_NS) / 1e6)
                 .sorted()
                 .toArray();
-        turn.add(figure + " p50 ms", ms[ms.length / 2]);
-        turn.add(figure + " p99 ms", ms[ms.length * 99 / 100]);
+        figures.accept(figure + " p50 ms", ms[ms.length / 2]);
+        figures.accept(figure + " p99 ms", ms[ms.length * 99 / 100]);
     }
 
     static void sleepUntil(long dueNs) {
