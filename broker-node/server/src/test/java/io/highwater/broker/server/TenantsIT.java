@@ -299,6 +299,18 @@ class TenantsIT {
     }
 
     @Test
+    void aLowerRateDoesNotCountWhatTheFormerOneAllowed() throws Exception {
+        cluster.set(RED, "producer.byte.rate", 10_000_000);
+        cluster.send(RED, ORDERS, "x".repeat(500_000));
+
+        cluster.set(RED, "producer.byte.rate", 1_000);
+        cluster.send(RED, ORDERS, "small");
+
+        assertThat(cluster.metric("highwater_tenant_throttle_seconds_total{tenant=\"red\"}"))
+                .isZero();
+    }
+
+    @Test
     void theUsersOfATenantShareItsConnections() throws Exception {
         try (var first = cluster.connect(RED, 1);
                 var second = cluster.connect(RED, 1)) {

@@ -173,17 +173,15 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
             MetadataImage image, Namespace namespace, DeleteAclsRequest request) {
         var removed = new ArrayList<Uuid>();
         var response = new DeleteAclsResponse();
-        boolean hasTooMany =
-                !namespace.equals(Namespace.ROOT) && request.filters().size() > MAX_TENANT_FILTERS;
+        if (!namespace.equals(Namespace.ROOT) && request.filters().size() > MAX_TENANT_FILTERS) {
+            var refused = new DeleteAclsFilterResult()
+                    .errorCode(ErrorCode.POLICY_VIOLATION.code())
+                    .errorMessage("A tenant's request has at most %s filters.".formatted(MAX_TENANT_FILTERS));
+            request.filters().forEach(_ -> response.filterResults().add(refused));
+            return new ControllerResult<>(List.of(), response);
+        }
         for (var wanted : request.filters()) {
-            response.filterResults()
-                    .add(
-                            hasTooMany
-                                    ? new DeleteAclsFilterResult()
-                                            .errorCode(ErrorCode.POLICY_VIOLATION.code())
-                                            .errorMessage("A tenant's request has at most %s filters."
-                                                    .formatted(MAX_TENANT_FILTERS))
-                                    : delete(visible(image, namespace), AclFilter.of(wanted), removed));
+            response.filterResults().add(delete(visible(image, namespace), AclFilter.of(wanted), removed));
         }
         return new ControllerResult<>(
                 removed.stream()

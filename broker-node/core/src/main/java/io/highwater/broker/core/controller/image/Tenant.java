@@ -37,14 +37,16 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
         return Optional.ofNullable(limits.get(limit));
     }
 
-    /// What all of its clients together may use on one node.
+    /// What all of its clients together may use on one node. Each value has a meter of its own: otherwise a lower
+    /// rate would stop the clients for hours, for what the former one has allowed.
     public Optional<QuotaLimit> rate(QuotaKey key) {
         Optional<Long> perSecond = switch (key) {
             case PRODUCER_BYTE_RATE -> limit(TenantLimit.PRODUCER_BYTE_RATE);
             case CONSUMER_BYTE_RATE -> limit(TenantLimit.CONSUMER_BYTE_RATE);
             default -> Optional.empty();
         };
-        return perSecond.map(value -> new QuotaLimit(new QuotaLimit.Sharers(key, owner(), ""), value.doubleValue()));
+        return perSecond.map(
+                value -> new QuotaLimit(new QuotaLimit.Sharers(key, owner(), value.toString()), value.doubleValue()));
     }
 
     /// The most that it may hold of a table.

@@ -38,11 +38,7 @@ public final class MetadataLimits {
     /// @throws MetadataFullException when the records must not be written
     void check(MetadataImage before, List<MetadataRecord> records, MetadataImage after) {
         List<Tenant> tenants = tenantsOf(records, after).toList();
-        if (!tenants.isEmpty()
-                && records.stream()
-                                .mapToLong(record -> MetadataRecordCodec.bytes(record).length)
-                                .sum()
-                        > MAX_BATCH_BYTES) {
+        if (!tenants.isEmpty() && encodedBytes(records) > MAX_BATCH_BYTES) {
             throw new MetadataFullException(
                     "Nothing was changed: the request takes more than %s bytes of metadata; split it."
                             .formatted(MAX_BATCH_BYTES));
@@ -61,6 +57,12 @@ public final class MetadataLimits {
                         "Nothing was changed: %s.".formatted(limit(table).complaint()));
             }
         }
+    }
+
+    private static long encodedBytes(List<MetadataRecord> records) {
+        return records.stream()
+                .mapToLong(record -> MetadataRecordCodec.bytes(record).length)
+                .sum();
     }
 
     private static Stream<Tenant> tenantsOf(List<MetadataRecord> records, MetadataImage image) {

@@ -224,17 +224,19 @@ public final class ClientQuotaManager {
         return all;
     }
 
-    /// Tenants that use the same client id do not share its quota.
     private Optional<QuotaLimit> limit(QuotaKey key, Client client) {
         var quotas = metadata.image().quotas();
         return quotas.isEmpty()
                 ? Optional.empty()
-                : quotas.limit(key, client.user(), client.id())
-                        .map(limit -> client.tenant().isPresent()
-                                        && limit.who().user().isEmpty()
-                                ? new QuotaLimit(
-                                        new Sharers(key, client.owner() + ANY_USER, client.id()), limit.perSecond())
-                                : limit);
+                : quotas.limit(key, client.user(), client.id()).map(limit -> withinTenant(limit, client));
+    }
+
+    /// Tenants that use the same client id do not share its quota.
+    private static QuotaLimit withinTenant(QuotaLimit limit, Client client) {
+        Sharers who = limit.who();
+        return client.tenant().isPresent() && who.user().isEmpty()
+                ? new QuotaLimit(new Sharers(who.key(), client.owner() + ANY_USER, who.clientId()), limit.perSecond())
+                : limit;
     }
 
     /// What one request may still do to partitions, and how long its client has to wait after it.
