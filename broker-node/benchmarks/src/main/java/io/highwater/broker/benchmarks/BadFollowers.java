@@ -135,6 +135,6 @@ public final class BadFollowers {
                         .setPartitions(List.of(new FetchRequestData.FetchPartition()
                                 .setCurrentLeaderEpoch(leaderEpoch)
                                 .setPartitionMaxBytes(maxBytes)))));
-        return BareSocket.frame(new FetchRequest(data, FETCH_VERSION));
+        return RawClient.frame(new FetchRequest(data, FETCH_VERSION));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Prints every figure when it is known, and in the end the median of each.
+/// Prints every figure when it is known, and in the end the median and the range of each.
 final class Figures {
     private final Map<Key, List<Double>> values = new LinkedHashMap<>();
 
@@ -14,7 +14,7 @@ final class Figures {
 
     /// @param figure with its unit at the end
     void add(int round, String contestant, String figure, double value) {
-        print("round " + round, contestant, figure, value);
+        print("round " + round, contestant, figure, value, "");
         values.computeIfAbsent(new Key(contestant, figure), key -> new ArrayList<>())
                 .add(value);
     }
@@ -22,11 +22,12 @@ final class Figures {
     void printMedians() {
         values.forEach((key, all) -> {
             List<Double> sorted = all.stream().sorted().toList();
-            print("median", key.contestant, key.figure, sorted.get(sorted.size() / 2));
+            String range = String.format(Locale.ROOT, "  (%.2f to %.2f)", sorted.getFirst(), sorted.getLast());
+            print("median", key.contestant, key.figure, sorted.get(sorted.size() / 2), range);
         });
     }
 
-    private static void print(String when, String contestant, String figure, double value) {
-        System.out.printf(Locale.ROOT, "%-8s %-24s %-34s %10.2f%n", when, contestant, figure, value);
+    private static void print(String when, String contestant, String figure, double value, String range) {
+        System.out.printf(Locale.ROOT, "%-8s %-24s %-34s %10.2f%s%n", when, contestant, figure, value, range);
     }
 }

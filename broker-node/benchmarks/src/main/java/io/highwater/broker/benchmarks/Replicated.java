@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 
 /// What it costs to have every record on each node: throughput and processor time at full speed on three partitions,
 /// and latency at 500 records a second. For a single node, also what the disk alone takes at that rate.
@@ -55,7 +56,10 @@ public final class Replicated {
         new ProcessBuilder("sync").start().waitFor();
         SteadyRate.measure(turn, "", TOPIC, STEADY_SECONDS);
         if (turn.setup().certificates().isEmpty()) {
-            turn.add("bare socket, acknowledged p50 ms", BareSocket.acknowledgementMs(turn, TOPIC));
+            try (var admin = Admin.create(turn.client());
+                    var client = new RawClient(admin, new TopicPartition(TOPIC, 0))) {
+                turn.add("raw client, acknowledged p50 ms", client.acknowledgementMs());
+            }
         }
         if (turn.cluster().nodes() == 1) {
             turn.add("write and fsync p50 ms", fsyncMs());

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -53,6 +55,13 @@ record ReplicatedTopic(Admin admin, String name) {
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
+    }
+
+    /// Returns when the leaders have opened their logs: the admin client asks them until they answer.
+    void awaitLeaders() throws InterruptedException, ExecutionException {
+        var ends = new HashMap<TopicPartition, OffsetSpec>();
+        partitions().forEach(each -> ends.put(new TopicPartition(name, each.partition()), OffsetSpec.latest()));
+        admin.listOffsets(ends).all().get();
     }
 
     /// None while the node that is asked has not heard of the topic.

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 ///
 /// @param certificates for TLS with clients and between the nodes
 record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
+    /// By default, the files of a deleted topic would fill the page cache for another minute.
+    private static final Map<String, String> QUICK_DELETION = Map.of("log.segment.delete.delay.ms", "100");
+
     static Setup read() throws IOException, InterruptedException {
         return new Setup(
                 List.of(System.getProperty("clusters", "highwater,apache-kafka").split(",", -1)),
@@ -59,7 +62,8 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
                 node.java(),
                 size,
                 directory,
-                Stream.concat(tls("PLAINTEXT:SSL", "PLAINTEXT").entrySet().stream(), more.entrySet().stream())
+                Stream.of(QUICK_DELETION, tls("PLAINTEXT:SSL", "PLAINTEXT"), more)
+                        .flatMap(settings -> settings.entrySet().stream())
                         .map(setting -> setting.getKey() + "=" + setting.getValue())
                         .toList());
     }
@@ -67,9 +71,11 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
     private Cluster apacheKafka(Path directory) throws IOException, InterruptedException {
         var settings = ApacheKafkaSettings.in(directory)
                 .withNodes(nodes)
+                .withProperty("log.initial.task.delay.ms", "0")
                 .withProperty("min.insync.replicas", String.valueOf(nodes / 2 + 1))
                 .withJvmArguments(ApacheKafkaContestant.START_SCRIPT.toArray(String[]::new));
         tls("CLIENT:SSL,INTERNAL:SSL,CONTROLLER:SSL", "INTERNAL").forEach(settings::withProperty);
+        QUICK_DELETION.forEach(settings::withProperty);
         client().forEach(settings::withClientProperty);
         return new ApacheCluster(settings);
     }

@@ -42,6 +42,15 @@ final class Turns {
             return sum(ProcessUsage::cpuSeconds);
         }
 
+        /// Returns when the nodes have done what a measurement has left, such as deleting files and compiling.
+        void awaitIdle() throws IOException, InterruptedException {
+            double before;
+            do {
+                before = cpuSeconds();
+                Thread.sleep(300);
+            } while (cpuSeconds() - before > 0.05 * cluster.nodes());
+        }
+
         /// Of all running nodes.
         double residentMebibytes() throws IOException {
             return sum(ProcessUsage::residentMebibytes);
