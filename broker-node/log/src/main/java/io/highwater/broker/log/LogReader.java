@@ -18,6 +18,9 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LogReader {
+    /// A reader drops the batch that its limit cuts off, and fetches it again. A larger piece is worth leaving out.
+    private static final int MAX_CUT_OFF_BYTES = 16 * 1024;
+
     private final LocalLog log;
     private final LogSegments segments;
     private final TailBatches tail;
@@ -91,6 +94,11 @@ final class LogReader {
         var size = Math.min(end - position, minOneBatch ? Math.max(maxBytes, firstSize) : maxBytes);
         if (size < firstSize) {
             return BufferRecords.EMPTY;
+        }
+        if (size - firstSize > MAX_CUT_OFF_BYTES && position + size < end) {
+            var whole = Math.max(firstSize, segment.batchStartBefore(position + size) - position);
+            // With a sparse index, the last entry can be many batches before the limit.
+            size = size - whole > MAX_CUT_OFF_BYTES && whole >= size / 2 ? whole : size;
         }
         var records = segment.batches().slice(position, size);
         return goesOn || position + records.sizeInBytes() < end ? records.withMore() : records;

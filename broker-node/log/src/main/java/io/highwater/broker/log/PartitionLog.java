@@ -120,7 +120,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /// Reads from the batch that holds `fetchOffset` on.
     ///
-    /// @param maxBytes         how much to read; the last batch may be cut off
+    /// @param maxBytes         how much to read at most; the last batch may be cut off
     /// @param minOneBatch      whether the first batch is to be returned whole even if it is larger
     /// @param upperBoundOffset nothing from this offset on is shown: the high watermark or the last stable offset
     public FetchResult read(long fetchOffset, int maxBytes, boolean minOneBatch, long upperBoundOffset) {

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.broker.log.Batches.Seen;
 import io.highwater.broker.log.FetchResult.FetchData;
 import io.highwater.broker.log.FetchResult.OffsetOutOfRange;
+import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.Compression;
 import io.highwater.broker.protocol.record.RecordBatchBuilder;
 import io.highwater.broker.protocol.record.TimestampType;
 import io.netty.buffer.Unpooled;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PartitionLogTest {
     private final LogFixture fixture = new LogFixture();
@@ -43,6 +47,34 @@ class PartitionLogTest {
         assertThat(Batches.records(Batches.bytes(data.records())))
                 .extracting(Seen::value)
                 .containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2", "7"})
+    void aReadLeavesOutALargeBatchThatItWouldCutOff(int wholeBatches) {
+        var log = fixture.open();
+        var value = "x".repeat(30_000);
+        var batchBytes = Batches.of(1_000, value).readableBytes();
+        IntStream.range(0, 10).forEach(_ -> fixture.append(log, value));
+
+        var slice = (FileRecords)
+                ((FetchData) log.read(1, (wholeBatches + 1) * batchBytes - 1, true, Long.MAX_VALUE)).records();
+
+        assertThat(slice.hasMore()).isTrue();
+        assertThat(Batches.bytes(slice).readableBytes()).isEqualTo(wholeBatches * batchBytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4096", "90000", "4000000"})
+    void aReadFillsHalfOfItsLimitHoweverSparseTheIndexIs(int intervalBytes) {
+        var log = fixture.with("index.interval.bytes", intervalBytes).open();
+        IntStream.range(0, 200).forEach(_ -> fixture.append(log, "x".repeat(1_000)));
+
+        for (var offset = 0; offset < 100; offset++) {
+            var data = (FetchData) log.read(offset, 64_000, true, Long.MAX_VALUE);
+
+            assertThat(Batches.bytes(data.records()).readableBytes()).isBetween(32_000, 64_000);
+        }
     }
 
     @Test

@@ -78,6 +78,12 @@ public final class OffsetIndex implements AutoCloseable {
         return slot == table.count() ? Long.MAX_VALUE : baseOffset + relativeOffset(slot);
     }
 
+    /// Where the last batch with an entry begins, at or before `position`; 0 when no entry is that early.
+    public int batchStartBefore(int position) {
+        var slot = slotAfter(position) - 1;
+        return slot < 0 ? 0 : position(slot);
+    }
+
     private int slotAfter(int position) {
         var low = 0;
         var high = table.count();

@@ -185,6 +185,11 @@ public final class LogSegment implements AutoCloseable {
         return indexes.offsetBefore(position);
     }
 
+    /// Position of a batch that begins at or before `position`, by the index alone.
+    public int batchStartBefore(int position) {
+        return indexes.batchStartBefore(position);
+    }
+
     /// Offset of a batch that begins shortly after `position`; [Long#MAX_VALUE] near the end.
     public long offsetAfter(int position) {
         return indexes.offsetAfter(position);

@@ -237,6 +237,12 @@ final class SegmentIndexes implements AutoCloseable {
         return offsets.offsetBefore(position);
     }
 
+    /// As [OffsetIndex#batchStartBefore].
+    int batchStartBefore(int position) {
+        trust();
+        return offsets.batchStartBefore(position);
+    }
+
     /// As [OffsetIndex#offsetAfter].
     long offsetAfter(int position) {
         trust();

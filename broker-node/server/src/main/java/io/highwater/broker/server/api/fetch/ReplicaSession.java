@@ -423,7 +423,7 @@ final class ReplicaSession {
             Followed entry = looked.get(index);
             ReadOutcome outcome = outcomes.get(index);
             boolean fits = bytes == 0 || bytes + outcome.sizeInBytes() <= fetch.maxBytes;
-            isCut |= !fits || outcome.sizeInBytes() >= entry.target.maxBytes();
+            isCut |= !fits || outcome.hasMore() || outcome.sizeInBytes() >= entry.target.maxBytes();
             if (entry.isThrottled && fits) {
                 throttle.copied(outcome.sizeInBytes(), shard.monotonicMs());
             }
