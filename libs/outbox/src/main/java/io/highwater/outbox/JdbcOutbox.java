@@ -3,12 +3,15 @@ package io.highwater.outbox;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.TransactionGuard;
+import java.sql.Types;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,7 +29,16 @@ public final class JdbcOutbox implements Outbox {
                 causation_id, headers)\
         """;
 
+    /// The usual case. PostgreSQL takes half as long again to unnest arrays of one element.
+    private static final String INSERT_ONE = """
+        INSERT INTO outbox_event
+            (id, topic, message_key, type, source, subject, payload, traceparent, tracestate, correlation_id,
+             causation_id)
+        VALUES (?::uuid, ?, ?, ?, ?, ?, ?::text, ?, ?, ?, ?)\
+        """;
+
     private final JdbcClient jdbc;
+    private final String insertOne;
     private final String insert;
     private final String insertWithHeaders;
     private final Consumer<String> requireTransaction;
@@ -64,6 +76,7 @@ public final class JdbcOutbox implements Outbox {
             String source,
             Clock clock) {
         this.jdbc = jdbc;
+        this.insertOne = tables.in(INSERT_ONE);
         this.insert = tables.in(INSERT.formatted(""));
         this.insertWithHeaders = tables.in(INSERT.formatted(", headers"));
         this.requireTransaction = requireTransaction;
@@ -109,6 +122,32 @@ public final class JdbcOutbox implements Outbox {
             @Nullable String headers) {}
 
     private void insert(List<Row> messages) {
+        if (messages.size() == 1 && messages.getFirst().headers() == null) {
+            insertOne(messages.getFirst());
+        } else {
+            insertAll(messages);
+        }
+    }
+
+    private void insertOne(Row row) {
+        // For a null without a type, Spring would ask the driver for its metadata.
+        var values = Stream.<@Nullable String>of(
+                        row.id(),
+                        row.topic(),
+                        row.key(),
+                        row.type(),
+                        source,
+                        row.subject(),
+                        row.payload(),
+                        row.traceparent(),
+                        row.tracestate(),
+                        row.correlationId(),
+                        row.causationId())
+                .map(value -> new SqlParameterValue(Types.VARCHAR, value));
+        jdbc.sql(insertOne).params(values.toList()).update();
+    }
+
+    private void insertAll(List<Row> messages) {
         // A table that was made by hand needs the column only when a message has headers.
         jdbc.sql(messages.stream().anyMatch(row -> row.headers() != null) ? insertWithHeaders : insert)
                 .param("source", source)
