@@ -46,8 +46,6 @@ logging:
   level:
     # The relay logs its own life cycle. Debezium and the Kafka clients log only problems.
     io.debezium: warn
-    # Under load it warns about a full queue of measurements. Only measurements are lost then.
-    io.debezium.pipeline.metrics: error
     org.apache.kafka: warn
     # Warns at every start that it uses its defaults.
     io.debezium.snapshot: error

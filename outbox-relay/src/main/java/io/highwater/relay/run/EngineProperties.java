@@ -1,6 +1,7 @@
 package io.highwater.relay.run;
 
 import io.highwater.relay.engine.ConfiguredSnapshotQuery;
+import io.highwater.relay.engine.EmptySourceInfoStructMaker;
 import io.highwater.relay.engine.EncodingConnectionFactory;
 import io.highwater.relay.engine.OutboxConnector;
 import io.highwater.relay.engine.WakingQueue;
@@ -24,6 +25,7 @@ final class EngineProperties {
         var properties = new Properties();
         connector(properties, source);
         reading(properties, source, table);
+        events(properties);
         snapshot(properties, snapshotQuery);
         memory(properties, settings);
         position(properties, source, settings);
@@ -62,7 +64,6 @@ final class EngineProperties {
         // Logical messages are heartbeats here, and nothing else.
         properties.setProperty("message.prefix.exclude.list", ".*");
         properties.setProperty("tombstones.on.delete", "false");
-        properties.setProperty("extended.headers.enabled", "false");
         properties.setProperty("skipped.operations", "u,d,t");
         properties.setProperty("queue.provider.type", WakingQueue.TYPE);
         // How soon a reader that found the queue full looks again.
@@ -79,6 +80,14 @@ final class EngineProperties {
                 .codePoints()
                 .mapToObj("\\x{%x}"::formatted)
                 .collect(Collectors.joining("", "(?-i)", ""));
+    }
+
+    /// One thread decodes all rows of a source, and limits its rate. It builds nothing that the relay does not read.
+    private static void events(Properties properties) {
+        properties.setProperty("extended.headers.enabled", "false");
+        properties.setProperty("sourceinfo.struct.maker", EmptySourceInfoStructMaker.class.getName());
+        // The primary key has created_at, which would be formatted a second time. Table and column are patterns.
+        properties.setProperty("message.key.columns", ".*:\\bid");
     }
 
     private static void snapshot(Properties properties, String query) {
