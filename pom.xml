@@ -29,6 +29,7 @@
     <module>outbox-relay</module>
     <module>order-insights</module>
     <module>connect-worker</module>
+    <module>outbox-relay/benchmarks</module>
     <module>service-template</module>
     <module>examples/best-sellers</module>
     <module>examples/existing-application</module>

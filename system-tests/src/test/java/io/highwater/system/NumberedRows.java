@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,15 +98,14 @@ final class NumberedRows implements AutoCloseable {
         }
     }
 
-    /// Reads until so many different rows have arrived, and names each on its arrival.
-    void readUntil(int count, IntConsumer arrived) {
+    /// Reads until so many different rows have arrived.
+    void readUntil(int count) {
         var different = new HashSet<>(read);
         long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (different.size() < count && System.nanoTime() < deadlineNs) {
             for (var record : consumer.poll(Duration.ofMillis(100))) {
                 read.add(Integer.valueOf(record.value()));
                 different.add(read.getLast());
-                arrived.accept(read.getLast());
             }
         }
     }
@@ -115,7 +113,7 @@ final class NumberedRows implements AutoCloseable {
     void assertEachArrivesOnceInTheOrderOfItsKey() {
         // Whatever a restarted relay repeats comes before these.
         write(KEYS);
-        readUntil(written, _ -> {});
+        readUntil(written);
         assertThat(byKey(read.stream()))
                 .isEqualTo(byKey(IntStream.range(0, written).boxed()));
     }

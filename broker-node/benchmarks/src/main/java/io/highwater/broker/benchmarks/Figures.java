@@ -7,19 +7,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Prints every figure when it is known, and in the end the median and the range of each.
-final class Figures {
+public final class Figures {
     private final Map<Key, List<Double>> values = new LinkedHashMap<>();
 
     private record Key(String contestant, String figure) {}
 
     /// @param figure with its unit at the end
-    void add(int round, String contestant, String figure, double value) {
+    public void add(int round, String contestant, String figure, double value) {
         print("round " + round, contestant, figure, value, "");
         values.computeIfAbsent(new Key(contestant, figure), key -> new ArrayList<>())
                 .add(value);
     }
 
-    void printMedians() {
+    public void printMedians() {
         values.forEach((key, all) -> {
             List<Double> sorted = all.stream().sorted().toList();
             String range = String.format(Locale.ROOT, "  (%.2f to %.2f)", sorted.getFirst(), sorted.getLast());

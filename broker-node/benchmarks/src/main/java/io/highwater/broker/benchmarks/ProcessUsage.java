@@ -3,16 +3,17 @@ package io.highwater.broker.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /// What a process has used up to now, read from `/proc`.
 ///
-/// @param cpuSeconds        of all its threads since it started
+/// @param cpuSeconds        of all its threads since it started, and of its children that have ended
 /// @param residentMebibytes of memory at this moment
-record ProcessUsage(double cpuSeconds, double residentMebibytes) {
+public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
     /// Clock ticks per second in `/proc/<pid>/stat`: fixed to 100 on Linux for user space.
     private static final double TICKS_PER_SECOND = 100;
 
-    static ProcessUsage of(long pid) throws IOException {
+    public static ProcessUsage of(long pid) throws IOException {
         Path process = Path.of("/proc", Long.toString(pid));
         return new ProcessUsage(
                 cpuSeconds(Files.readString(process.resolve("stat"))),
@@ -22,12 +23,13 @@ record ProcessUsage(double cpuSeconds, double residentMebibytes) {
     private static double cpuSeconds(String stat) {
         // The second field is the program's name and may hold spaces.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
+        return Arrays.stream(fields, 11, 15).mapToLong(Long::parseLong).sum() / TICKS_PER_SECOND;
     }
 
     private static double residentMebibytes(String status) {
+        // A process that is ending has none.
         String line =
-                status.lines().filter(l -> l.startsWith("VmRSS:")).findFirst().orElseThrow();
+                status.lines().filter(l -> l.startsWith("VmRSS:")).findFirst().orElse("0");
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
     }
 }

@@ -31,7 +31,7 @@ final class RawClient implements RawRequests.Client {
     /// The last one in which Produce and Fetch name topics.
     private static final short VERSION = 12;
 
-    /// Leaves room for the headers of record and batch: a producer's batches stay below its `batch.size`, too.
+    /// With its own header, a record has just under 1 KiB.
     private static final int VALUE_BYTES = FullSpeed.RECORD_BYTES - 14;
 
     private static final int TIMED_REQUESTS = 1_000;

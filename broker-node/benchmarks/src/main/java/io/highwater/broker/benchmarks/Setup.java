@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have their default settings
-/// and the JVM options of their start scripts. The cluster `highwater-alone` is one node that waits for neither disk
-/// nor followers: it shows what is left of a figure when copies cost nothing.
+/// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have the JVM options
+/// of their start scripts, and default settings except that they delete files at once.
+///
+/// The cluster `highwater-alone` is one node that waits for neither disk
+/// nor followers: it shows what is left of a figure when copies cost nothing. The path of a `broker-server.jar` names
+/// another build.
 ///
 /// @param certificates for TLS with clients and between the nodes
-record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
+public record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
     /// By default, the files of a deleted topic would fill the page cache for another minute.
     private static final Map<String, String> QUICK_DELETION = Map.of("log.segment.delete.delay.ms", "100");
 
@@ -30,15 +33,19 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
                         : Optional.empty());
     }
 
-    Cluster start(String name) throws IOException, InterruptedException {
+    public Cluster start(String name) throws IOException, InterruptedException {
         Path directory = ScratchFolder.create("benchmark");
+        if (name.endsWith(".jar")) {
+            return highwater(name, directory, nodes, Map.of());
+        }
+        String jar = System.getProperty("broker.jar");
         return switch (name) {
-            case "highwater" -> highwater(directory, nodes, Map.of());
-            case "highwater-alone" -> highwater(directory, 1, Map.of("flush.mode", "page-cache"));
+            case "highwater" -> highwater(jar, directory, nodes, Map.of());
+            case "highwater-alone" -> highwater(jar, directory, 1, Map.of("flush.mode", "page-cache"));
             case "apache-kafka" -> apacheKafka(directory);
             default ->
                 throw new IllegalArgumentException(
-                        "clusters are highwater, highwater-alone and apache-kafka, not " + name);
+                        "clusters are highwater, highwater-alone, apache-kafka and paths of jars, not " + name);
         };
     }
 
@@ -54,9 +61,9 @@ record Setup(List<String> clusters, int nodes, Optional<Certificates> certificat
                 .orElse(Map.of());
     }
 
-    private Cluster highwater(Path directory, int size, Map<String, String> more)
+    private Cluster highwater(String jar, Path directory, int size, Map<String, String> more)
             throws IOException, InterruptedException {
-        var node = new Highwater(Path.of(System.getProperty("broker.jar")).toRealPath(), "");
+        var node = new Highwater(Path.of(jar).toRealPath(), "");
         node.prepare(directory, 0);
         return HighwaterCluster.startDirect(
                 node.java(),

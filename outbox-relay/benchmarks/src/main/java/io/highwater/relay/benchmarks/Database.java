@@ -1,0 +1,68 @@
+package io.highwater.relay.benchmarks;
+
+import io.highwater.broker.benchmarks.ScratchFolder;
+import io.highwater.postgres.LocalPostgres;
+import io.highwater.testing.ports.ReservedPorts;
+import java.io.IOException;
+import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/// A new PostgreSQL server with logical decoding. Its commits wait for the disk.
+final class Database implements AutoCloseable {
+    private final int port = ReservedPorts.take();
+    private final SingleConnectionDataSource connection = new SingleConnectionDataSource(url(), "postgres", "", true);
+    private final JdbcClient jdbc = JdbcClient.create(connection);
+    private final Process server;
+
+    Database() throws IOException {
+        // A checkpoint would fall into one round and not into the next.
+        var settings = Map.of("wal_level", "logical", "max_wal_size", "8GB", "checkpoint_timeout", "1h");
+        server = new ProcessBuilder(new LocalPostgres(ScratchFolder.create("postgres"), port).prepare(settings))
+                .redirectError(JavaProcess.log("postgres"))
+                .start();
+        Startup.await(
+                "PostgreSQL",
+                () -> jdbc.sql("CREATE ROLE relay LOGIN REPLICATION").update());
+    }
+
+    int port() {
+        return port;
+    }
+
+    String url() {
+        return "jdbc:postgresql://localhost:%s/postgres".formatted(port);
+    }
+
+    long pid() {
+        return server.pid();
+    }
+
+    long committedEvents() {
+        return jdbc.sql("SELECT coalesce(sum(version), 0) FROM account")
+                .query(Long.class)
+                .single();
+    }
+
+    /// Signals the process that streams the log. `STOP` and `CONT` make a backlog, and leave its reader's JVM warm.
+    void signalWalSender(String signal) throws IOException, InterruptedException {
+        signal(
+                signal,
+                jdbc.sql("SELECT active_pid FROM pg_replication_slots")
+                        .query(Long.class)
+                        .single());
+    }
+
+    private static void signal(String signal, long pid) throws IOException, InterruptedException {
+        if (new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor() != 0) {
+            throw new IOException("cannot send %s to the process %s".formatted(signal, pid));
+        }
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        connection.close();
+        signal("QUIT", pid());
+        server.waitFor();
+    }
+}
