@@ -9,18 +9,19 @@ import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Keeps a client that reads old records from holding up its shard: `sendfile` waits for the disk when its pages are
-/// not cached. Another thread first reads a large reply. While that is quick, it does so ever less.
+/// not cached. Another thread first touches the pages of a large reply. While that is quick, it does so ever less.
 ///
 /// Thread-safety: none; there is one for each connection.
 public final class PageCachePrefetcher implements Dispatcher.Releasing {
     /// A smaller reply is of a client at the end of the log, or takes the disk one access.
     private static final int LARGE_BYTES = 32 * 1024;
 
-    private static final int PIECE_BYTES = 64 * 1024;
+    private static final int PAGE_BYTES = 4 * 1024;
     private static final long MAX_TRUSTED_BYTES = 64L * 1024 * 1024;
 
     /// From the page cache, a reply takes less than this and a nanosecond for each byte.
@@ -73,22 +74,17 @@ public final class PageCachePrefetcher implements Dispatcher.Releasing {
         return bytes;
     }
 
-    /// Returns how long it took, in nanoseconds. Copying sixteen pages costs less than a system call for each.
+    /// Returns how long it took, in nanoseconds.
     private static long load(Shard clock, Reply reply) throws IOException {
-        ByteBuf piece = RecyclingAllocator.SHARED.directBuffer(PIECE_BYTES);
-        try {
-            long beginNs = clock.nanoTime();
-            for (Object part : reply.parts()) {
-                if (part instanceof FileRecords slice) {
-                    for (long done = 0; done < slice.sizeInBytes(); done += PIECE_BYTES) {
-                        piece.setBytes(0, slice.channel(), slice.position() + done, (int)
-                                Math.min(PIECE_BYTES, slice.sizeInBytes() - done));
-                    }
+        var oneByte = ByteBuffer.allocate(1);
+        long beginNs = clock.nanoTime();
+        for (Object part : reply.parts()) {
+            if (part instanceof FileRecords slice) {
+                for (long done = 0; done < slice.sizeInBytes(); done += PAGE_BYTES) {
+                    slice.channel().read(oneByte.clear(), slice.position() + done);
                 }
             }
-            return clock.nanoTime() - beginNs;
-        } finally {
-            piece.release();
         }
+        return clock.nanoTime() - beginNs;
     }
 }
