@@ -47,6 +47,19 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>outbox-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>api-tests</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
