@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 /// size for a second and read them back. A [BareSocket] does the same in each round.
 ///
 /// Each measurement deletes its topic, so that the next one gets the same pages of the page cache. In a virtual
-/// machine, the first use of a page costs more than anything that a broker does with it.
+/// machine, the first use of a page can cost several times as much as a later one.
 ///
 /// Usage: `RawRequests ROUNDS BATCH_KIB...`
 public final class RawRequests {

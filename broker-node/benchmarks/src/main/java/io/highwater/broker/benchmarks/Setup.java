@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 /// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have the JVM options
 /// of their start scripts, and default settings except that they delete files at once.
 ///
-/// The cluster `highwater-alone` is one node that waits for neither disk
-/// nor followers: it shows what is left of a figure when copies cost nothing. The path of a `broker-server.jar` names
-/// another build.
+/// The cluster `highwater-alone` is one node that waits for neither disk nor followers: it shows what is left of a
+/// figure when copies cost nothing. The path of a `broker-server.jar` names another build.
 ///
 /// @param certificates for TLS with clients and between the nodes
 public record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {

@@ -42,13 +42,14 @@ final class Turns {
             return sum(ProcessUsage::cpuSeconds);
         }
 
-        /// Returns when the nodes have done what a measurement has left, such as deleting files and compiling.
+        /// Waits up to half a minute for what a measurement has left, such as deleting files and compiling.
         void awaitIdle() throws IOException, InterruptedException {
+            int looks = 0;
             double before;
             do {
                 before = cpuSeconds();
                 Thread.sleep(300);
-            } while (cpuSeconds() - before > 0.05 * cluster.nodes());
+            } while (cpuSeconds() - before > 0.05 * cluster.nodes() && ++looks < 100);
         }
 
         /// Of all running nodes.
