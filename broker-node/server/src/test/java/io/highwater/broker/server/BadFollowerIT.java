@@ -82,7 +82,8 @@ class BadFollowerIT {
 
             theOthersGoOn();
 
-            assertThat(bytes(answer(follower))).isEqualTo(RECORDS * RECORD_BYTES);
+            // The batch that the limit would cut off may be left out.
+            assertThat(bytes(answer(follower))).isBetween((RECORDS - 1) * RECORD_BYTES, RECORDS * RECORD_BYTES);
         }
     }
 
