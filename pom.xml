@@ -4,7 +4,7 @@
 
   <groupId>io.highwater</groupId>
   <artifactId>highwater</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Highwater</name>
   <description>An event-driven microservices reference platform with its own Kafka-compatible broker inside</description>
@@ -47,6 +47,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all jars, archives and images. build/README.md has the command that changes it. -->
+    <revision>1.0.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
@@ -59,7 +61,7 @@
     <format.skip>true</format.skip>
     <!-- False for applications, by the profiles application-*, so that spring-boot:run with -am passes over their libraries. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
-    <!-- Only the libraries, the broker and this POM are published. -->
+    <!-- Only the libraries, the broker, and this POM with its compiler are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Of unit and integration tests alike; Failsafe alone heeds only skipITs. -->
     <skipTests>false</skipTests>
@@ -152,6 +154,7 @@
     --></errorprone.unchecked.tests>
   </properties>
 
+  <!-- Not project.version, which in a project that has this POM as its parent is that project's own. -->
   <dependencyManagement>
     <dependencies>
       <!-- Netty's own list gives them a scope, which put Netty into every service whose tests start a broker. -->
@@ -196,117 +199,117 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-protocol</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-settings</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-log</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-core</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-server</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>apache-kafka-testing</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>reserved-ports</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>local-postgres</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>event-contracts</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>files</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>kafka-access</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>service-catalog</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>log-format</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>trace-export</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>rest-access</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>message-type</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-outbox</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-listeners</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-saga</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-saga-participant</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-service-defaults</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>outbox-spring-boot-starter</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>broker-protocol-generator</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -331,12 +334,12 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>platform-testing</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-test-kit</artifactId>
-        <version>${project.version}</version>
+        <version>${revision}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -460,6 +463,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -471,7 +481,7 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
-        <!-- What a library publishes beside its jar. In the phase install, so that no other build pays for it. -->
+        <!-- What is installed beside a jar. In the phase install, so that no other build pays for it. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
@@ -487,7 +497,8 @@
             </execution>
           </executions>
           <configuration>
-            <flattenMode>oss</flattenMode>
+            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <updatePomFile>true</updatePomFile>
             <outputDirectory>${project.build.directory}</outputDirectory>
           </configuration>
         </plugin>
@@ -613,6 +624,28 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Maven 3 would install the POM with the placeholder for its version. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <!-- It would run before the plugin above. -->
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
@@ -889,7 +922,7 @@
                 <dependency>
                   <groupId>io.highwater</groupId>
                   <artifactId>warm-compiler</artifactId>
-                  <version>${project.version}</version>
+                  <version>${revision}</version>
                 </dependency>
               </dependencies>
             </plugin>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>libs</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../libs/pom.xml</relativePath>
   </parent>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>broker-node</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -15,6 +15,8 @@
   <properties>
     <!-- The main class to run; the README lists them. -->
     <benchmark>Comparison</benchmark>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

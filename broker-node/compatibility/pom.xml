@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>broker-node</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -15,6 +15,7 @@
   <properties>
     <!-- All classes of this module are tests. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

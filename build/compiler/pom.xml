@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>highwater</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -15,6 +15,8 @@
   <properties>
     <!-- It runs inside Maven. -->
     <java.release>17</java.release>
+    <!-- A project elsewhere that has the root POM as its parent needs it. -->
+    <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
   <dependencies>

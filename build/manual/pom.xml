@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>highwater</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,7 +14,6 @@
 
   <properties>
     <commonmark.version>0.24.0</commonmark.version>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

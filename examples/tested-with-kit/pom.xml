@@ -11,11 +11,13 @@
 
   <groupId>io.highwater</groupId>
   <artifactId>tested-with-kit</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <name>Highwater :: Examples :: Tested with the Kit</name>
   <description>An application whose messages are tested with the test kit</description>
 
   <properties>
+    <!-- The version of Highwater that this project uses. -->
+    <revision>1.0.0</revision>
     <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -29,7 +31,7 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>highwater-bom</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

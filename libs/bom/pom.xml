@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>libs</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -149,7 +149,6 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <configuration>
-          <updatePomFile>true</updatePomFile>
           <!-- Not what the parents manage: Spring Boot, Kafka and Netty stay at the application's versions. -->
           <pomElements>
             <dependencyManagement>interpolate</dependencyManagement>

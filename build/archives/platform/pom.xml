@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.highwater</groupId>
     <artifactId>archives</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>platform-archive</artifactId>

@@ -158,7 +158,7 @@ class ServiceGeneratorTest {
         assertThat(outside.resolve("pom.xml"))
                 .content()
                 .contains("highwater-bom", "highwater-test-kit")
-                .doesNotContain("@");
+                .doesNotContain("@", "${revision}");
         Path list = Files.writeString(
                 checkout.resolve("services.yml"),
                 Files.readString(outside.resolve("service.yml")),
