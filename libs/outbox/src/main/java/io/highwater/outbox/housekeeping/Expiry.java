@@ -12,7 +12,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// portion and stays short. Declared as a bean, it is run hourly by the [CleanupJob].
 ///
 /// @param rows    what they are, for the log
-/// @param keep    how long they stay; 0 is for ever
+/// @param keep    how long they stay; 0 or less is for ever
 /// @param portion deletes the oldest
 public record Expiry(String rows, Duration keep, Clock clock, Portion portion) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
@@ -40,7 +40,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
 
     /// No row from this time or later has been deleted under this `keep`; the epoch if rows stay for ever.
     public Instant keptSince() {
-        return keep.isZero() ? Instant.EPOCH : clock.instant().minus(keep);
+        return keep.isPositive() ? clock.instant().minus(keep) : Instant.EPOCH;
     }
 
     /// This expiry with each portion run by `transactions`.
@@ -69,7 +69,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
 
     /// Returns how many rows were deleted.
     long deleteAll() {
-        if (keep.isZero()) {
+        if (!keep.isPositive()) {
             return 0;
         }
         var before = keptSince();

@@ -15,7 +15,7 @@ public final class OutboxUpkeep implements Runnable {
     private final Clock clock;
     private final OutageLog outages = new OutageLog("the database (housekeeping)");
 
-    /// @param retention how long rows stay at least
+    /// @param retention how long rows stay at least; a negative time is for ever
     public OutboxUpkeep(OutboxDays days, Duration retention, Clock clock) {
         this.days = days;
         this.retention = retention;
@@ -27,7 +27,9 @@ public final class OutboxUpkeep implements Runnable {
     public void run() {
         try {
             days.createAhead(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
-            days.dropBefore(LocalDate.ofInstant(clock.instant().minus(retention), ZoneOffset.UTC));
+            if (!retention.isNegative()) {
+                days.dropBefore(LocalDate.ofInstant(clock.instant().minus(retention), ZoneOffset.UTC));
+            }
             outages.up();
         } catch (DataAccessException | TransactionException e) {
             outages.down(String.valueOf(e.getMessage()));

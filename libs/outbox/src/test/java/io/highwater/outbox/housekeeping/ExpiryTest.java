@@ -29,6 +29,17 @@ class ExpiryTest {
         assertThat(left).isEqualTo(2_500);
     }
 
+    /// Kafka's `retention.ms` has taught people to write -1.
+    @Test
+    void aNegativeTimeKeepsThemForEverToo() {
+        var expiry = expiry(Duration.ofMillis(-1));
+
+        expiry.run();
+
+        assertThat(left).isEqualTo(2_500);
+        assertThat(expiry.keptSince()).isEqualTo(Instant.EPOCH);
+    }
+
     private Expiry expiry(Duration keep) {
         return new Expiry("rows", keep, Clock.fixed(NOW, ZoneOffset.UTC), (before, limit) -> {
             assertThat(before).isEqualTo(NOW.minus(keep));

@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -150,6 +151,19 @@ class OutboxDaysIT {
         new CleanupJob(List.of(broken, new OutboxUpkeep(days, Duration.ofDays(3), longAgo))).run();
 
         assertThat(exists("outbox_event_20200104")).isTrue();
+    }
+
+    @Test
+    void aNegativeRetentionExpiresNoDay() {
+        var longAgo = Clock.fixed(Instant.parse("2020-01-01T12:00:00Z"), ZoneOffset.UTC);
+
+        new OutboxUpkeep(days, Duration.ofDays(-1), longAgo).run();
+
+        assertThat(exists("outbox_event_20200101")).isTrue();
+        assertThat(jdbc.sql("SELECT table_name FROM outbox_expired_day")
+                        .query(String.class)
+                        .list())
+                .doesNotContain("outbox_event_20200101");
     }
 
     private void writeSomething() {
