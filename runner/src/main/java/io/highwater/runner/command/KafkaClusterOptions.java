@@ -1,6 +1,8 @@
 package io.highwater.runner.command;
 
 import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.topology.Ports;
+import java.util.Map;
 
 /// Which Kafka cluster a platform uses.
 final class KafkaClusterOptions {
@@ -20,5 +22,15 @@ final class KafkaClusterOptions {
     static String of(String option, RunDirectory directory) {
         String given = of(option);
         return given.isEmpty() ? directory.home() : given;
+    }
+
+    /// The client properties for the cluster that the ports name. In containers the bundled brokers have an address, as
+    /// another cluster has, but take the platform's own login.
+    static Map<String, Object> client(RunDirectory directory, Ports ports) {
+        var client = directory.kafkaClient(ports);
+        if (ports.effectiveBootstrapServers().equals(OF_CONTAINERS)) {
+            client.putAll(directory.secrets().kafkaLogin());
+        }
+        return client;
     }
 }

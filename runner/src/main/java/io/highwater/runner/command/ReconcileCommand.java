@@ -66,12 +66,9 @@ final class ReconcileCommand extends PlatformCommand {
         var servers = url.isGiven(highwater()) || directory.isNew()
                 ? KafkaClusterOptions.of(bootstrapServers)
                 : bootstrapServers;
-        var client = directory.kafkaClient(
+        return KafkaClusterOptions.client(
+                directory,
                 servers.isEmpty() ? highwater().ports() : highwater().ports().withBootstrapServers(servers));
-        if (servers.equals(KafkaClusterOptions.OF_CONTAINERS)) {
-            client.putAll(directory.secrets().kafkaLogin());
-        }
-        return client;
     }
 
     private static boolean agrees(long count) {

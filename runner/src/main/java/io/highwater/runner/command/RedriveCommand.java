@@ -51,7 +51,7 @@ final class RedriveCommand extends PlatformCommand {
                 .ports()
                 .withBootstrapServers(
                         KafkaClusterOptions.of(bootstrapServers, highwater().directory()));
-        var cluster = highwater().directory().kafkaClient(ports);
+        var cluster = KafkaClusterOptions.client(highwater().directory(), ports);
         return new Redrive(cluster, System.out).run(new Redrive.Request(topic, text, rate, dryRun, reason));
     }
 }

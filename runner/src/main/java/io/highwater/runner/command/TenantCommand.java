@@ -173,11 +173,8 @@ final class TenantCommand extends PlatformCommand {
         Ports ports =
                 given.isEmpty() ? highwater().ports() : highwater().ports().withBootstrapServers(given);
         Map<String, Object> client = commandConfig.isEmpty()
-                ? directory.kafkaClient(ports)
+                ? KafkaClusterOptions.client(directory, ports)
                 : new HashMap<>(ClusterLoginOptions.of(commandConfig));
-        if (commandConfig.isEmpty() && given.equals(KafkaClusterOptions.OF_CONTAINERS)) {
-            client.putAll(directory.secrets().kafkaLogin());
-        }
         client.put("bootstrap.servers", ports.effectiveBootstrapServers());
         return new TenantAdmin(client);
     }
