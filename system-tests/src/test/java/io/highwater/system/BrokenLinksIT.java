@@ -210,7 +210,7 @@ class BrokenLinksIT {
     }
 
     /// A commit that is under way while its topic is deleted is repeated for the new topic. That is another fault,
-    /// and needs an operator: see "A consumer stands still after its topic was deleted" in docs/operations.md.
+    /// and needs an operator: see docs/operations/consumers.md.
     private void awaitCommitted(String group, String topic) throws Exception {
         var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().stream()
                 .collect(Collectors.toMap(

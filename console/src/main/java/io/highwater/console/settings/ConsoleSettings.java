@@ -5,7 +5,7 @@ import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// What an operator may set; `docs/console.md` has the table.
+/// What an operator may set; `docs/settings.md` has the table.
 ///
 /// @param attentionAfter when a saga counts as stuck, and a group as lagging
 /// @param traceUrl       put before a trace id, it makes a link; empty for no links

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// The deadline and the retry policies of the sagas, under `highwater.saga.order`.
 ///
 /// @param deadline    of the whole saga before the payment is captured; then the order is rejected as `TIMED_OUT`
-/// @param undecided   for a reservation and an authorisation; by default four tries in 2.5 minutes
+/// @param undecided   for a reservation and an authorisation; by default four tries in 130 seconds
 /// @param mustSucceed for everything that has no other way out; by default over an hour until an operator is called
 /// @param steps       by step name, where one action differs
 @ConfigurationProperties("highwater.saga.order")
