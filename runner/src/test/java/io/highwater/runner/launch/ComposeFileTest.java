@@ -68,8 +68,9 @@ class ComposeFileTest {
                 var told = new TreeSet<>(environment(process.name()).keySet());
                 told.removeAll(ONLY_IN_CONTAINERS);
                 // A process has them from the runner's environment.
-                told.removeIf(name -> name.matches(
-                        "(HIGHWATER_(KAFKA|REST|CONSOLE_TRACE|ORDER_ADMISSION)|SPRING_SECURITY|LOGGING|OTEL)_.*"));
+                told.removeIf(
+                        name -> name.matches(
+                                "(HIGHWATER_(KAFKA|TOPICS|REST|CONSOLE_TRACE|ORDER_ADMISSION)|SPRING_SECURITY|LOGGING|OTEL)_.*"));
 
                 assertThat(process.environment().keySet()).as(process.name()).containsAll(withoutModes(told));
             }
