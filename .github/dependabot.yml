@@ -12,7 +12,6 @@ updates:
       - dependency-name: "io.highwater:*"
       # The broker's codecs and recorded responses follow this version, and one test needs an old client.
       - dependency-name: "org.apache.kafka:*"
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
       # A new major version cannot open existing data directories.
       - dependency-name: "io.zonky.test.postgres:*"
         update-types: ["version-update:semver-major"]

@@ -9,6 +9,8 @@ on:
 permissions:
   contents: read
 
+concurrency: release-${{ github.ref }}
+
 defaults:
   run:
     shell: bash
@@ -84,12 +86,12 @@ jobs:
           java-version: 25
       - run: ./highwater package
       - run: bash build/release/try-archives
-      - run: bash build/release/images build
-      - name: Run the demo in containers of the same layers
+      - name: Run the demo in containers, whose layers the next step reuses
         run: |
           docker compose up --build --wait
           docker compose run --rm --no-TTY demo
           docker compose down
+      - run: bash build/release/images build
       - run: bash build/release/images save "build/archives/target/$IMAGES"
       - name: Keep one archive of the broker, which runs on both processors
         if: matrix.processor != 'amd64'
@@ -123,6 +125,10 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           VERSION: ${{ needs.version.outputs.version }}
         run: |
+          if gh release view "v$VERSION" >/dev/null 2>&1; then
+            echo "::error::A release or draft v$VERSION exists. Delete it to release this version again."
+            exit 1
+          fi
           sha256sum -- *.tar.gz >SHA256SUMS
           awk '/^## / { wanted = $2 == ENVIRON["VERSION"]; next } wanted' ../../CHANGELOG.md |
             gh release create "v$VERSION" --draft --verify-tag --title "Highwater $VERSION" --notes-file - ./*
@@ -133,9 +139,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v7
         with:
-          persist-credentials: false
+          name: release-libraries
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -143,11 +149,16 @@ jobs:
           server-id: release
           server-username: MAVEN_USERNAME
           server-password: MAVEN_PASSWORD
-      - run: mvn -Pquick -DskipTests deploy -DaltDeploymentRepository="release::$URL"
+      - name: Upload the files that were tried, and add their version to the repository's metadata
         env:
           URL: ${{ vars.MAVEN_REPOSITORY_URL }}
           MAVEN_USERNAME: ${{ secrets.MAVEN_USERNAME }}
           MAVEN_PASSWORD: ${{ secrets.MAVEN_PASSWORD }}
+        run: |
+          mkdir repository
+          tar -xzf highwater-maven-repository-*.tar.gz -C repository --strip-components 1
+          mvn org.codehaus.mojo:wagon-maven-plugin:3.0.0:merge-maven-repos \
+            -Dwagon.source="file://$PWD/repository" -Dwagon.target="$URL" -Dwagon.targetId=release
 
   image-registry:
     if: vars.IMAGE_REGISTRY != ''
