@@ -44,6 +44,8 @@ final class RestPage {
     void add(String service, int port, JsonNode description, RouteAccess access) {
         Map<String, JsonNode> types = sorted(description.at("/components/schemas"));
         problem = fields(types.remove(PROBLEM));
+        // springdoc takes the return type of a route with server-sent events for its body.
+        types.remove("SseEmitter");
         types.keySet().forEach(name -> anchors.put(name, nextAnchor(name)));
 
         services.append("\n## %s\n\nPort %s. [README](../%s/README.md).\n\n".formatted(service, port, service));

@@ -4,7 +4,7 @@ package io.highwater.relay.source;
 public enum Delivery {
     /// Exactly once where the cluster has transactions and allows them, at least once elsewhere.
     AUTO,
-    /// Once. Does not start where the cluster has no transactions.
+    /// Once. Sends nothing, and says why, where the cluster has no transactions.
     EXACTLY_ONCE,
     /// Once, or twice after a crash, on every cluster.
     AT_LEAST_ONCE

@@ -67,7 +67,8 @@ interface ClusterSettings {
     Section QUORUM = Section.of(Scope.READ_ONLY, "Quorum and metadata");
 
     Setting<List<String>> QUORUM_VOTERS = QUORUM.list("controller.quorum.voters", "")
-            .is("The nodes that vote, as id@host:port. When it is empty, the node is a cluster of its own.");
+            .is(
+                    "The nodes that vote, as id@host:port. Without it and controller.quorum.bootstrap.servers, the node is a cluster of its own.");
     Setting<List<String>> QUORUM_BOOTSTRAP_SERVERS = QUORUM.list("controller.quorum.bootstrap.servers", "")
             .is("Where a node that does not vote, or not yet, finds the quorum.");
     Setting<Integer> QUORUM_ELECTION_TIMEOUT_MS = QUORUM.integer("controller.quorum.election.timeout.ms", 500)

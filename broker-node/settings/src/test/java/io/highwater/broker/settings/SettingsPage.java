@@ -25,6 +25,8 @@ final class SettingsPage {
         | topic | with `kafka-configs.sh --entity-type topics`, or when the topic is created |
         | group, client metrics | with `kafka-configs.sh`, by the name of the group or subscription |
 
+        A listener's keystore and truststore are an exception: they [can be replaced](security.md#tls) while the broker runs.
+
         The strongest value counts: the topic's own, the one set for a single broker, the one set for all brokers, the one in
         `server.properties`, the default.
 
