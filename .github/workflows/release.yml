@@ -157,7 +157,8 @@ jobs:
         run: |
           mkdir repository
           tar -xzf highwater-maven-repository-*.tar.gz -C repository --strip-components 1
-          mvn org.codehaus.mojo:wagon-maven-plugin:3.0.0:merge-maven-repos \
+          # 3.0.0 fails with "input contained no data" on a first upload.
+          mvn org.codehaus.mojo:wagon-maven-plugin:2.0.2:merge-maven-repos \
             -Dwagon.source="file://$PWD/repository" -Dwagon.target="$URL" -Dwagon.targetId=release
 
   image-registry:
