@@ -3,10 +3,14 @@ package io.highwater.outbox;
 import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.springframework.core.annotation.AnnotationUtils;
 
 /// Names of message classes on the wire, `OrderPlaced.v1`: a name and a major version.
 public final class MessageTypes {
+    /// A whole segment such as `.v2`, `.v2.1` or `.v2beta1`. A word that begins with a `v` is part of the name.
+    private static final Pattern VERSION = Pattern.compile("\\.v\\d+(\\.\\d+){0,2}(-?(alpha|beta|rc)\\d*)?(?=\\.|$)");
+
     private MessageTypes() {}
 
     /// The wire name of a message class; empty when it carries none.
@@ -20,7 +24,6 @@ public final class MessageTypes {
 
     /// The name without its version: what stays the same over breaking changes.
     public static String nameOf(String type) {
-        var version = type.lastIndexOf(".v");
-        return version < 0 ? type : type.substring(0, version);
+        return VERSION.matcher(type).replaceAll("");
     }
 }
