@@ -95,7 +95,11 @@ public final class Subscriptions implements SmartLifecycle {
     @Override
     public synchronized void start() {
         // It waits inside of monitors, where a virtual thread of Java 21 would block one of the application's carriers.
-        starter = Thread.ofPlatform().daemon().name("subscriptions").start(this::startWhenBrokerIsThere);
+        // An application without a web server has no other thread that keeps it up while a listener is not running.
+        starter = Thread.ofPlatform()
+                .daemon(containers.get().isEmpty())
+                .name("subscriptions")
+                .start(this::startWhenBrokerIsThere);
     }
 
     private void startWhenBrokerIsThere() {
