@@ -6,7 +6,7 @@ import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -16,25 +16,34 @@ import org.springframework.kafka.core.ConsumerFactory;
 
 /// Gives the consumers of any factory a retry queue, and a watch on their positions.
 ///
-/// @param isTyped whether their listener is. Any other may commit in ways that the advice does not see
+/// @param advice what their container needs, asked at each start
 record AdvisedConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
         RetryQueues retries,
         PositionTracker positions,
-        BooleanSupplier isTyped)
+        Supplier<Advice> advice)
         implements ConsumerFactory<byte[], byte[]> {
+    enum Advice {
+        /// For a container that commits in ways which the advice does not see.
+        NONE,
+        POSITIONS,
+        POSITIONS_AND_RETRIES
+    }
+
     @Override
     public Consumer<byte[], byte[]> createConsumer(
             @Nullable String groupId,
             @Nullable String clientIdPrefix,
             @Nullable String clientIdSuffix,
             @Nullable Properties properties) {
-        if (!isTyped.getAsBoolean()) {
-            return delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, properties);
-        }
+        var wanted = advice.get();
         var overrides = new Properties();
         if (properties != null) {
             overrides.putAll(properties);
+        }
+        if (wanted == Advice.NONE
+                || Boolean.parseBoolean(setting(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, overrides))) {
+            return delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, properties);
         }
         var group = Objects.requireNonNullElse(groupId, setting(ConsumerConfig.GROUP_ID_CONFIG, overrides));
         var policy = ResetPolicy.parse(setting(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, overrides))
@@ -43,10 +52,11 @@ record AdvisedConsumerFactory(
             overrides.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         }
         var consumer = delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, overrides);
-        return retries.addTo(
-                policy.map(it -> positions.addTo(consumer, group, it)).orElse(consumer),
-                group,
-                Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides)));
+        var watched = policy.map(it -> positions.addTo(consumer, group, it)).orElse(consumer);
+        return wanted == Advice.POSITIONS
+                ? watched
+                : retries.addTo(
+                        watched, group, Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides)));
     }
 
     /// Empty if it has no default either.

@@ -7,6 +7,7 @@ import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import java.util.function.Consumer;
 import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.listener.DefaultErrorHandler;
@@ -22,13 +23,17 @@ public final class DeliveryFailures {
     ///
     /// @param attempts how often a message is handed to a defective handler before it is a dead letter
     public static DefaultErrorHandler errorHandler(KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages) {
-        return errorHandler(deadLetters, attempts, outages, Metrics.globalRegistry);
+        return errorHandler(deadLetters, attempts, outages, Metrics.globalRegistry, topic -> {});
     }
 
     /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
     static DefaultErrorHandler errorHandler(
-            KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages, MeterRegistry meters) {
-        var handler = new RetainingErrorHandler(new DeadLetterRecoverer(deadLetters));
+            KafkaOperations<?, ?> deadLetters,
+            int attempts,
+            OutageLog outages,
+            MeterRegistry meters,
+            Consumer<String> createIfMissing) {
+        var handler = new RetainingErrorHandler(new DeadLetterRecoverer(deadLetters, createIfMissing));
         handler.setBackOffFunction((record, thrown) -> new RetryPolicy(attempts).backOff(thrown));
         handler.setRetryListeners(new FailureLogger(outages, meters));
         // Reported by the listener above, once; the container would add a stack trace for every attempt.

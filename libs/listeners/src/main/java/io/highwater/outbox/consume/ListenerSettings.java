@@ -24,6 +24,8 @@ import org.springframework.util.unit.DataSize;
 /// @param keepDeadLetters      Whether existing dead letter topics get an unlimited retention, as new ones do.
 /// @param topicCheckInterval   How often topics that were deleted are looked for, and created again.
 /// @param negotiateProtocol    Whether consumers use group.protocol=consumer where the cluster has it.
+/// @param containerBeans       Whether typed listeners use the beans that Spring Boot gives to its containers: filter,
+///                             interceptors, rebalance listener and observation convention.
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("4") int attempts,
@@ -36,7 +38,8 @@ record ListenerSettings(
         @DefaultValue("false") boolean createDeclaredTopics,
         @DefaultValue("false") boolean keepDeadLetters,
         @DefaultValue("20s") Duration topicCheckInterval,
-        @DefaultValue("false") boolean negotiateProtocol) {
+        @DefaultValue("false") boolean negotiateProtocol,
+        @DefaultValue("true") boolean containerBeans) {
     ListenerSettings {
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");

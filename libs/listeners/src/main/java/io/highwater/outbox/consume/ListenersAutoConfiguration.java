@@ -7,6 +7,7 @@ import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.MessageMdc;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
+import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
@@ -14,6 +15,7 @@ import io.highwater.outbox.consume.internal.position.PositionTable;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.topic.AclCheck;
+import io.highwater.outbox.consume.internal.topic.DeadLetterTopics;
 import io.highwater.outbox.consume.internal.topic.RequiredTopics;
 import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
@@ -40,6 +42,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -50,8 +53,10 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
@@ -69,14 +74,20 @@ import tools.jackson.databind.json.JsonMapper;
 @AutoConfiguration(after = {JdbcOutboxAutoConfiguration.class, KafkaAutoConfiguration.class})
 @ConditionalOnBean({Schemas.class, KafkaProperties.class})
 @EnableConfigurationProperties({ListenerSettings.class, TopicSettings.class})
+@Import(ContainerBeans.class)
 public final class ListenersAutoConfiguration {
     ListenersAutoConfiguration() {}
 
     /// Spring warns of any other bean that a post-processor asks for.
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static TypedListenerDetector highwaterListenerDetector() {
-        return new TypedListenerDetector();
+    static TypedListenerDetector highwaterListenerDetector(ConfigurableListableBeanFactory beans) {
+        return new TypedListenerDetector(beans);
+    }
+
+    @Bean(name = RoutingContainerFactory.NAME, defaultCandidate = false)
+    RoutingContainerFactory highwaterRoutingContainerFactory(ConfigurableListableBeanFactory beans) {
+        return new RoutingContainerFactory(beans);
     }
 
     @Bean
@@ -189,6 +200,11 @@ public final class ListenersAutoConfiguration {
                 new MessageMdc(settings.logFields(), settings.correlationLogKey()));
     }
 
+    @Bean
+    DeadLetterTopics highwaterDeadLetterTopics(KafkaClients clients, TopicSettings topics) {
+        return new DeadLetterTopics(clients.admin(), topics::topic);
+    }
+
     /// No default candidate, so that the application still gets its own factory when it asks by type.
     @Bean(name = MessageListenerContainerFactory.NAME, defaultCandidate = false)
     @ConditionalOnMissingBean(name = MessageListenerContainerFactory.NAME)
@@ -199,12 +215,17 @@ public final class ListenersAutoConfiguration {
             PositionTracker positions,
             ListenerSettings settings,
             KafkaProperties properties,
+            DeadLetterTopics deadLetterTopics,
             ObjectProvider<MeterRegistry> registries) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
         var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
         factory.setConsumerFactory(clients.consumers());
-        factory.setCommonErrorHandler(
-                DeliveryFailures.errorHandler(clients.deadLetters(), settings.attempts(), context.outages(), meters));
+        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
+                clients.deadLetters(),
+                settings.attempts(),
+                context.outages(),
+                meters,
+                deadLetterTopics::createIfMissing));
         factory.setAutoStartup(properties.getListener().isAutoStartup());
         return factory;
     }
@@ -226,8 +247,15 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories,
             ObjectProvider<KafkaListenerEndpointRegistry> registries,
             BatchHandler.Context context,
-            SchemaSettings schema) {
+            SchemaSettings schema,
+            TypedListenerDetector detector,
+            ListenerSettings settings,
+            ConfigurableApplicationContext application) {
         return new StartCheck(() -> {
+            detector.checkOthers();
+            if (settings.containerBeans() && factory.hasTypedMethods()) {
+                new UnusedBeansCheck(application.getBeanFactory(), application.getEnvironment()).run(factory);
+            }
             new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
             if (!factory.typedContainers().isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {

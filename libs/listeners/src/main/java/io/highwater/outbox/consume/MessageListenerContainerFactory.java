@@ -1,46 +1,57 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.consume.AdvisedConsumerFactory.Advice;
+import io.highwater.outbox.consume.internal.adapter.ListenerHooks;
+import io.highwater.outbox.consume.internal.adapter.TypedListenerAdapter;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.BatchListener;
 import io.highwater.outbox.consume.internal.batch.ConsumerLagMetrics;
 import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
 import io.highwater.outbox.consume.internal.batch.Routes;
+import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
+import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
+import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
+import io.highwater.outbox.consume.internal.retry.RetryingRecordListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
+import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.kafka.listener.adapter.MessagingMessageListenerAdapter;
-import org.springframework.kafka.support.SimpleKafkaHeaderMapper;
-import org.springframework.kafka.support.converter.MessagingMessageConverter;
-import org.springframework.messaging.Message;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 
 /// Makes the containers of typed listeners. Each [Receiver], and each `@KafkaListener` whose methods take messages
 /// (records with a name on the wire), is fed by batches through a [BatchHandler].
@@ -52,16 +63,27 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     /// that the cluster has to write and to copy.
     private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
 
+    /// With the starter, the consumer factory is the application's, and may have other settings for its
+    /// untyped listeners.
+    private static final Map<String, String> CONSUMER = Map.of(
+            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class.getName(),
+            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class.getName(),
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+
     private static final PreparesBatches UNPREPARED = messages -> {};
 
     private final BatchHandler.Context context;
     private final MeterRegistry meters;
     private final RetryQueues retries;
     private final PositionTracker positions;
-    private final int concurrency;
+    private int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
     private final Map<MessageListenerContainer, Routes> typed = Collections.synchronizedMap(new LinkedHashMap<>());
-    private @Nullable ApplicationContext application;
+    private @Nullable ConfigurableApplicationContext application;
+    // The superclass has no getters for these.
+    private @Nullable RecordFilterStrategy<?, ?> filter;
+    private @Nullable KafkaTemplate<?, ?> replyTemplate;
+    private @Nullable CommonErrorHandler errorHandler;
     private volatile IntConsumer batchObserver = recordCount -> {};
 
     /// @param concurrency consumers of each listener
@@ -82,7 +104,44 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     @Override
     public void setApplicationContext(ApplicationContext application) {
         super.setApplicationContext(application);
-        this.application = application;
+        this.application = (ConfigurableApplicationContext) application;
+    }
+
+    @Override
+    public void setRecordFilterStrategy(RecordFilterStrategy<? super byte[], ? super byte[]> filter) {
+        super.setRecordFilterStrategy(filter);
+        this.filter = filter;
+    }
+
+    @Override
+    public void setReplyTemplate(KafkaTemplate<?, ?> replyTemplate) {
+        super.setReplyTemplate(replyTemplate);
+        this.replyTemplate = replyTemplate;
+    }
+
+    @Override
+    public void setCommonErrorHandler(CommonErrorHandler errorHandler) {
+        super.setCommonErrorHandler(errorHandler);
+        this.errorHandler = errorHandler;
+    }
+
+    /// Typed listeners follow it unless `highwater.listener.concurrency` is above 1.
+    @Override
+    public void setConcurrency(Integer concurrency) {
+        super.setConcurrency(concurrency);
+        if (this.concurrency == 1) {
+            this.concurrency = concurrency;
+        }
+    }
+
+    boolean handlesErrorsWith(@Nullable Object bean) {
+        return bean != null && bean.equals(errorHandler);
+    }
+
+    /// Whether any typed listener is a `@KafkaListener`, and not a [Receiver].
+    boolean hasTypedMethods() {
+        return typedContainers().keySet().stream()
+                .anyMatch(it -> it.getContainerProperties().getMessageListener() instanceof TypedListenerAdapter);
     }
 
     /// @param observer gets the size of each batch that has taken effect
@@ -102,29 +161,61 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     @Override
     public ConcurrentMessageListenerContainer<byte[], byte[]> createListenerContainer(KafkaListenerEndpoint endpoint) {
-        var routes = TypedRoutes.of(endpoint);
-        if (routes.isEmpty()) {
-            return super.createListenerContainer(endpoint);
+        if (endpoint instanceof MethodKafkaListenerEndpoint<?, ?> methods
+                && !(endpoint instanceof ApplicationConverters.Probe)) {
+            var listener = ListenerDeclaration.of(methods, beans());
+            if (new ApplicationConverters(beans()).leaveToLibrary(listener, this)) {
+                return createTypedContainer(methods, listener);
+            }
         }
-        @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
-        var methods = (MethodKafkaListenerEndpoint<byte[], byte[]>) endpoint;
-        var listener = listener(groupOf(endpoint), routes, preparationOf(methods.getBean()));
-        methods.setMessageHandlerMethodFactory(new ListenerArgumentResolver(Objects.requireNonNull(application)
-                .getBean(KafkaListenerAnnotationBeanPostProcessor.class)
-                .getMessageHandlerMethodFactory()));
-        methods.setBatchListener(true);
-        methods.setBatchToRecordAdapter((converted, records, acknowledgment, consumer, method) -> {
-            var byRecord = new IdentityHashMap<ConsumerRecord<?, ?>, Message<?>>();
-            IntStream.range(0, records.size()).forEach(index -> byRecord.put(records.get(index), converted.get(index)));
-            listener.onMessages(records, Objects.requireNonNull(consumer), (record, payload, envelope) -> {
-                var message =
-                        ListenerArgumentResolver.of(Objects.requireNonNull(byRecord.get(record)), record, payload);
-                method.invoke(record, acknowledgment, consumer, message);
-            });
-        });
+        return createUntypedContainer(endpoint);
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> createUntypedContainer(KafkaListenerEndpoint endpoint) {
         var container = super.createListenerContainer(endpoint);
-        mapNoHeaders(container);
-        return prepare(container, listener, endpoint.getConcurrency());
+        super.customizeContainer(container, endpoint);
+        RetryingRecordListener.install(container);
+        return container;
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> createTypedContainer(
+            MethodKafkaListenerEndpoint<?, ?> endpoint, ListenerDeclaration declaration) {
+        var check = new EndpointCheck(endpoint, declaration, beans());
+        check.run(replyTemplate);
+        var routes = TypedRoutes.of(declaration.methods());
+        var listener = listener(groupOf(endpoint), routes, preparationOf(endpoint.getBean()));
+        TypedListenerAdapter.prepare(
+                endpoint,
+                declaration,
+                beans().getBean(KafkaListenerAnnotationBeanPostProcessor.class).getMessageHandlerMethodFactory());
+        var container = super.createListenerContainer(endpoint);
+        var adapter = Objects.requireNonNull(container.getContainerProperties().getMessageListener());
+        var hooks = new ListenerHooks(declaration, routes, container, hookContext());
+        container.setupMessageListener(new TypedListenerAdapter(adapter, declaration, listener, hooks));
+        container.setConcurrency(Objects.requireNonNullElse(endpoint.getConcurrency(), concurrency));
+        commitPeriodically(container);
+        super.customizeContainer(container, endpoint);
+        check.checkContainer(container, AckMode.TIME);
+        return register(container, listener);
+    }
+
+    private ListenerHooks.Context hookContext() {
+        var shared = Optional.of(beans().getBean(ContainerBeans.class))
+                .filter(any -> beans().getBean(ListenerSettings.class).containerBeans());
+        return new ListenerHooks.Context(beans(), context.payloads(), shared, filter);
+    }
+
+    private ConfigurableListableBeanFactory beans() {
+        return Objects.requireNonNull(application).getBeanFactory();
+    }
+
+    /// The container of a listener is customized later, when it has the message listener that it will keep.
+    @Override
+    protected void customizeContainer(
+            ConcurrentMessageListenerContainer<byte[], byte[]> container, KafkaListenerEndpoint endpoint) {
+        if (container.getContainerProperties().getMessageListener() == null) {
+            super.customizeContainer(container, endpoint);
+        }
     }
 
     @Override
@@ -133,23 +224,29 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             KafkaListenerEndpoint endpoint) {
         var consumers = (ConsumerFactory<byte[], byte[]>) Objects.requireNonNull(getConsumerFactory());
         // A container takes its consumer factory now, and its listener later.
-        var made = new AtomicReference<@Nullable MessageListenerContainer>();
+        var made = new AtomicReference<@Nullable ConcurrentMessageListenerContainer<?, ?>>();
         var container = new ConcurrentMessageListenerContainer<byte[], byte[]>(
-                new AdvisedConsumerFactory(consumers, retries, positions, () -> typed.containsKey(made.get())),
+                new AdvisedConsumerFactory(
+                        consumers, retries, positions, () -> adviceFor(Objects.requireNonNull(made.get()), endpoint)),
                 super.createContainerInstance(endpoint).getContainerProperties());
         made.set(container);
         return container;
     }
 
-    /// Spring converts all records of a batch before the first is handled, so one odd header would fail them all.
-    /// [ListenerArgumentResolver] maps them later.
-    private static void mapNoHeaders(ConcurrentMessageListenerContainer<?, ?> container) {
-        if (container.getContainerProperties().getMessageListener()
-                instanceof MessagingMessageListenerAdapter<?, ?> adapter) {
-            var converter = new MessagingMessageConverter();
-            converter.setHeaderMapper(SimpleKafkaHeaderMapper.forInboundOnlyWithMatchers("!*"));
-            adapter.setMessageConverter(converter);
+    private Advice adviceFor(ConcurrentMessageListenerContainer<?, ?> container, KafkaListenerEndpoint endpoint) {
+        if (typed.containsKey(container)) {
+            return Advice.POSITIONS_AND_RETRIES;
         }
+        if (!(endpoint instanceof MethodKafkaListenerEndpoint)
+                || container.getGroupId() == null
+                || container.getContainerProperties().getKafkaAwareTransactionManager() != null) {
+            return Advice.NONE;
+        }
+        return container.getCommonErrorHandler() instanceof RetainingErrorHandler errors
+                        && !errors.seeksAfterHandling()
+                        && RetryingRecordListener.isActiveIn(container)
+                ? Advice.POSITIONS_AND_RETRIES
+                : Advice.POSITIONS;
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
@@ -182,10 +279,12 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 listener.onMessages(
                         records,
                         Objects.requireNonNull(consumer),
-                        (record, message, envelope) -> handler.accept(message, envelope));
+                        delivery -> handler.accept(delivery.payload(), delivery.envelope()));
             }
         });
-        return prepare(container, listener, null);
+        container.setConcurrency(concurrency);
+        commitPeriodically(container);
+        return register(container, listener);
     }
 
     private BatchListener listener(String group, Routes routes, PreparesBatches preparation) {
@@ -209,16 +308,24 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         .get(ConsumerConfig.GROUP_ID_CONFIG));
     }
 
-    private ConcurrentMessageListenerContainer<byte[], byte[]> prepare(
-            ConcurrentMessageListenerContainer<byte[], byte[]> container,
-            BatchListener listener,
-            @Nullable Integer ownConcurrency) {
+    /// The defaults that the application's customizers may change.
+    private static void commitPeriodically(ConcurrentMessageListenerContainer<byte[], byte[]> container) {
         var properties = container.getContainerProperties();
         properties.setAckMode(AckMode.TIME);
         properties.setAckTime(COMMIT_PERIOD.toMillis());
-        properties.setObservationEnabled(false); // Each message is observed, not each batch.
         properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(container.getGroupId() + "-"));
-        container.setConcurrency(ownConcurrency == null ? concurrency : ownConcurrency);
+    }
+
+    private ConcurrentMessageListenerContainer<byte[], byte[]> register(
+            ConcurrentMessageListenerContainer<byte[], byte[]> container, BatchListener listener) {
+        var properties = container.getContainerProperties();
+        properties.setAckMode(AckMode.TIME);
+        properties.setAsyncAcks(false);
+        properties.setObservationEnabled(false); // Each message is observed, not each batch.
+        var consumer = new Properties();
+        consumer.putAll(properties.getKafkaConsumerProperties());
+        consumer.putAll(CONSUMER);
+        properties.setKafkaConsumerProperties(consumer);
         IdleOffsetCommitter.commitFor(container, COMMIT_PERIOD, listener);
         listener.lag().register(container, retries, meters);
         typed.put(container, listener.batches().routes());

@@ -1,36 +1,135 @@
 package io.highwater.outbox.consume;
 
+import static org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
+
+import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import io.highwater.outbox.schema.SetupException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
+import org.springframework.kafka.annotation.KafkaListenerConfigurer;
+import org.springframework.kafka.annotation.RetryableTopic;
+import org.springframework.kafka.config.KafkaListenerContainerFactory;
+import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
-/// Sends each `@KafkaListener` that takes messages to the [MessageListenerContainerFactory], unless it names a factory
+/// Sends each `@KafkaListener` that takes messages to the [RoutingContainerFactory], unless it names a factory
 /// itself. All other listeners stay with the application's factory.
 final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProcessor.AnnotationEnhancer {
     private static final String FACTORY = "containerFactory";
 
+    private final ConfigurableListableBeanFactory beans;
+    /// Listeners of messages that were not sent there. Their factories can be asked only when all beans exist.
+    private final List<ListenerDeclaration> others = new CopyOnWriteArrayList<>();
+
+    TypedListenerDetector(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
     @Override
-    public Map<String, Object> apply(Map<String, Object> attributes, AnnotatedElement listener) {
-        if ("".equals(attributes.get(FACTORY))
-                && !TypedRoutes.of(methodsOf(listener)).isEmpty()) {
-            attributes.put(FACTORY, MessageListenerContainerFactory.NAME);
+    public Map<String, Object> apply(Map<String, Object> attributes, AnnotatedElement element) {
+        var annotation = AnnotationUtils.synthesizeAnnotation(attributes, KafkaListener.class, null);
+        var listener = new ListenerDeclaration(null, methodsOf(element), List.of(annotation), true);
+        if (!listener.any(ListenerMethod::mentionsMessages)) {
+            return attributes;
+        }
+        if (annotation.containerFactory().isEmpty()
+                && (listener.any(ListenerMethod::takesPlainMessage) || canBeHandedBack(listener))) {
+            attributes.put(FACTORY, RoutingContainerFactory.NAME);
+        } else {
+            others.add(listener);
         }
         return attributes;
     }
 
-    private static Set<Method> methodsOf(AnnotatedElement listener) {
-        return switch (listener) {
-            case Method method -> Set.of(method);
+    private List<ListenerMethod> methodsOf(AnnotatedElement element) {
+        return switch (element) {
+            case Method method ->
+                beanTypesOf(method)
+                        .map(type -> new ListenerMethod(method, type))
+                        .toList();
             case Class<?> type ->
                 MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter)
-                        method -> AnnotationUtils.findAnnotation(method, KafkaHandler.class) != null);
-            default -> Set.of();
+                                method -> AnnotationUtils.findAnnotation(method, KafkaHandler.class) != null)
+                        .stream()
+                        .map(method -> new ListenerMethod(method, type))
+                        .toList();
+            default -> List.of();
         };
+    }
+
+    /// Spring does not tell which bean a method belongs to, and only its class has the arguments of a generic one.
+    private Stream<Class<?>> beanTypesOf(Method method) {
+        var declaring = method.getDeclaringClass();
+        var names = declaring.getTypeParameters().length == 0
+                ? Stream.<String>empty()
+                : Stream.of(beans.getBeanNamesForType(declaring, true, false));
+        return Stream.concat(
+                Stream.of(declaring), names.flatMap(name -> Stream.ofNullable(beans.getType(name, false))));
+    }
+
+    /// The routing factory hands a listener of wrapped messages back to the default factory if the
+    /// application converts it. That does not
+    /// reach Spring's retry topics, nor another default that a configurer may have chosen.
+    private boolean canBeHandedBack(ListenerDeclaration listener) {
+        var mayHaveOtherDefault =
+                countOf(KafkaListenerConfigurer.class) > 0 && factoryNames().size() > 1;
+        return !mayHaveOtherDefault
+                && countOf(RetryTopicConfiguration.class) == 0
+                && !listener.any(method -> method.has(RetryableTopic.class));
+    }
+
+    private int countOf(Class<?> kind) {
+        return beans.getBeanNamesForType(kind, true, false).length;
+    }
+
+    /// Those of the application.
+    private List<String> factoryNames() {
+        return Stream.of(beans.getBeanNamesForType(KafkaListenerContainerFactory.class, true, false))
+                .filter(name -> !name.equals(MessageListenerContainerFactory.NAME)
+                        && !name.equals(RoutingContainerFactory.NAME))
+                .toList();
+    }
+
+    /// Warns of the listeners of messages that have no inbox.
+    ///
+    /// @throws SetupException for one whose every message would be dropped
+    void checkOthers() {
+        var converters = new ApplicationConverters(beans);
+        for (var listener : others) {
+            var factories = factoriesOf(listener);
+            if (factories.isEmpty() || factories.stream().anyMatch(MessageListenerContainerFactory.class::isInstance)) {
+                continue;
+            }
+            if (factories.stream().noneMatch(factory -> converters.mayConvert(listener, factory))) {
+                throw new SetupException(("The listener %s would drop every message, because its container factory"
+                                + " cannot decode them: set containerFactory = \"%s\".")
+                        .formatted(listener, MessageListenerContainerFactory.NAME));
+            }
+            ApplicationConverters.warnOfMissingInbox(listener);
+        }
+    }
+
+    /// Those that it may have got; none if an expression chooses it.
+    private List<KafkaListenerContainerFactory<?>> factoriesOf(ListenerDeclaration listener) {
+        var named = beans.resolveEmbeddedValue(listener.annotations().getFirst().containerFactory());
+        var names = StringUtils.hasText(named)
+                ? Stream.of(named)
+                : Stream.concat(Stream.of(DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME), factoryNames().stream());
+        return names.filter(beans::containsBean)
+                .<KafkaListenerContainerFactory<?>>map(name -> beans.getBean(name, KafkaListenerContainerFactory.class))
+                .toList();
     }
 }

@@ -5,11 +5,11 @@ import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.batch.Routes.Route;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import io.highwater.outbox.consume.internal.endpoint.MessageClasses;
 import io.highwater.outbox.schema.SetupException;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,11 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.kafka.config.KafkaListenerEndpoint;
-import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
-import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
 import org.springframework.util.ClassUtils;
 
 /// The messages that a listener takes: the classes that have a name on the wire, among the parameters of its methods.
@@ -29,30 +26,33 @@ import org.springframework.util.ClassUtils;
 final class TypedRoutes implements Routes {
     private final Map<String, Route> byType;
     private final Set<String> names;
-    private final boolean takesOthers;
+    private final @Nullable Route others;
 
-    private TypedRoutes(Map<String, Route> byType, boolean takesOthers) {
-        this.takesOthers = takesOthers;
+    /// @param others for the types that it does not know; null to skip them
+    private TypedRoutes(Map<String, Route> byType, @Nullable Route others) {
+        this.others = others;
         this.byType = Map.copyOf(byType);
         this.names = byType.keySet().stream().map(MessageTypes::nameOf).collect(Collectors.toUnmodifiableSet());
     }
 
-    static TypedRoutes of(KafkaListenerEndpoint endpoint) {
-        return of(methodsOf(endpoint));
-    }
-
-    static TypedRoutes of(Collection<Method> methods) {
+    static TypedRoutes of(List<ListenerMethod> methods) {
         var routes = new HashMap<String, Route>();
+        Route others = null;
         for (var method : methods) {
-            add(List.of(method.getParameterTypes()), isOnce(method) && isOnce(method.getDeclaringClass()), routes);
+            var once = isOnce(method.method()) && isOnce(method.method().getDeclaringClass());
+            add(method.messageClasses(), once, routes);
+            if (method.isDefault() && !method.mentionsMessages()) {
+                others = new Route(method.payloadClass(), once);
+            }
         }
-        return new TypedRoutes(routes, false);
+        return new TypedRoutes(routes, others);
     }
 
     static TypedRoutes of(Receiver receiver) {
         var routes = new HashMap<String, Route>();
         add(receiver.messages(), isOnce(ClassUtils.getUserClass(receiver)), routes);
-        return new TypedRoutes(routes, receiver.messages().contains(Envelope.class));
+        return new TypedRoutes(
+                routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null);
     }
 
     private static boolean isOnce(AnnotatedElement listener) {
@@ -60,7 +60,7 @@ final class TypedRoutes implements Routes {
     }
 
     private static void add(Collection<Class<?>> classes, boolean once, Map<String, Route> routes) {
-        classes.stream().flatMap(TypedRoutes::messages).forEach(message -> {
+        classes.stream().flatMap(MessageClasses::of).forEach(message -> {
             var name = MessageTypes.of(message).orElseThrow();
             if (Modifier.isAbstract(message.getModifiers()) && !message.isAnnotationPresent(MessageType.class)) {
                 throw new SetupException(
@@ -74,26 +74,6 @@ final class TypedRoutes implements Routes {
         });
     }
 
-    private static List<Method> methodsOf(KafkaListenerEndpoint endpoint) {
-        return switch (endpoint) {
-            case MultiMethodKafkaListenerEndpoint<?, ?> several -> several.getMethods();
-            case MethodKafkaListenerEndpoint<?, ?> one -> List.of(one.getMethod());
-            default -> List.of();
-        };
-    }
-
-    private static Stream<Class<?>> messages(Class<?> parameter) {
-        return parameter.isSealed()
-                ? Arrays.stream(parameter.getPermittedSubclasses()).flatMap(TypedRoutes::messages)
-                : Stream.<Class<?>>of(parameter)
-                        .filter(type -> MessageTypes.of(type).isPresent());
-    }
-
-    /// Whether these are methods for something else, such as whole records.
-    boolean isEmpty() {
-        return byType.isEmpty();
-    }
-
     @Override
     public Set<String> types(String topic) {
         return byType.keySet();
@@ -102,12 +82,13 @@ final class TypedRoutes implements Routes {
     @Override
     public Optional<Route> find(String topic, String type) {
         var route = byType.get(type);
-        if (route == null && takesOthers) {
-            return Optional.of(new Route(Envelope.class, false));
+        if (route != null) {
+            return Optional.of(route);
         }
-        if (route == null && names.contains(MessageTypes.nameOf(type))) {
+        // A receiver of envelopes decides about other versions itself.
+        if (names.contains(MessageTypes.nameOf(type)) && (others == null || others.type() != Envelope.class)) {
             throw Routes.unknownVersion(type);
         }
-        return Optional.ofNullable(route);
+        return Optional.ofNullable(others);
     }
 }

@@ -12,6 +12,7 @@ import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
+import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
@@ -255,8 +256,8 @@ class BatchesIT {
     @Test
     void recordsBeforeAFailedOneAreHandledAgainWhenTheyAreReadAgain() {
         var batches = everyDelivery();
-        BatchHandler.Call call = (record, _, _) -> {
-            if (record.offset() == 1) {
+        Invoker call = delivery -> {
+            if (delivery.record().offset() == 1) {
                 throw new IllegalStateException("no good");
             }
             handle("first");
@@ -273,9 +274,9 @@ class BatchesIT {
         var batches = everyDelivery();
         var records = fetch(3);
         var calls = new ArrayList<Long>();
-        BatchHandler.Call call = (record, _, _) -> {
-            calls.add(record.offset());
-            assertThat(record.offset()).isEqualTo(2);
+        Invoker call = delivery -> {
+            calls.add(delivery.record().offset());
+            assertThat(delivery.record().offset()).isEqualTo(2);
         };
 
         assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
@@ -286,9 +287,9 @@ class BatchesIT {
 
     @Test
     void aCaughtFailureOfAStatementFailsOnlyItsMessage() {
-        BatchHandler.Call call = (record, _, _) -> {
-            handle("note " + record.offset());
-            if (record.offset() == 2) {
+        Invoker call = delivery -> {
+            handle("note " + delivery.record().offset());
+            if (delivery.record().offset() == 2) {
                 assertThatRuntimeException()
                         .isThrownBy(() -> jdbc.sql("SELECT 1 / 0").query().singleValue());
             }
@@ -302,8 +303,8 @@ class BatchesIT {
 
     @Test
     void aFailureAfterTheCommitRepeatsNothing() {
-        everyDelivery().handle(fetch(2), (record, _, _) -> {
-            handled.add("note " + record.offset());
+        everyDelivery().handle(fetch(2), delivery -> {
+            handled.add("note " + delivery.record().offset());
             AfterCommit.run(() -> {
                 throw new IllegalStateException("no good");
             });
@@ -315,7 +316,7 @@ class BatchesIT {
     @Test
     void anOutageIsNoticedBehindAnyException() throws SQLException {
         try (var _ = DatabaseOutage.readOnly(database)) {
-            assertThatThrownBy(() -> everyDelivery().handle(fetch(1), (_, _, _) -> {
+            assertThatThrownBy(() -> everyDelivery().handle(fetch(1), _ -> {
                         throw new IllegalStateException("could not save");
                     }))
                     .isInstanceOf(RecordFailure.Outage.class);

@@ -3,10 +3,12 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
+import io.highwater.outbox.consume.internal.topic.DeadLetterTopics;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.kafka.autoconfigure.ConcurrentKafkaListenerContainerFactoryConfigurer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -30,8 +32,10 @@ public class ListenerConfiguration {
             KafkaTemplate<?, ?> deadLetters,
             ListenerSettings settings,
             OutageLog databaseOutages,
+            DeadLetterTopics topics,
             MeterRegistry meters) {
-        return DeliveryFailures.errorHandler(deadLetters, settings.attempts(), databaseOutages, meters);
+        return DeliveryFailures.errorHandler(
+                deadLetters, settings.attempts(), databaseOutages, meters, topics::createIfMissing);
     }
 
     @Bean({MessageListenerContainerFactory.NAME, "kafkaListenerContainerFactory"})
@@ -43,8 +47,11 @@ public class ListenerConfiguration {
             MeterRegistry meters,
             RetryQueues retries,
             PositionTracker positions,
+            @Qualifier("deliveryFailures") CommonErrorHandler deliveryFailures,
             ListenerSettings settings) {
         var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
+        // Spring Boot sets none if the application has a second one that is not primary, and failures would be dropped.
+        factory.setCommonErrorHandler(deliveryFailures);
         configurer.configure(
                 (ConcurrentKafkaListenerContainerFactory<Object, Object>) (Object) factory,
                 (ConsumerFactory<Object, Object>) consumers);

@@ -2,7 +2,6 @@ package io.highwater.outbox.consume.internal.batch;
 
 import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CurrentMessage;
-import io.highwater.outbox.Envelope;
 import io.highwater.outbox.EnvelopeReader;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.PayloadReader;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,12 +65,6 @@ public final class BatchHandler {
             ObservationRegistry observations,
             MessageMdc logKeys) {}
 
-    /// Calls the method or the lambda for a message.
-    @FunctionalInterface
-    public interface Call {
-        void handle(ConsumerRecord<byte[], byte[]> record, Object message, Envelope envelope);
-    }
-
     public String group() {
         return group;
     }
@@ -80,19 +74,22 @@ public final class BatchHandler {
     }
 
     /// @throws RecordFailure unless all records have taken effect
-    public void handle(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
-        if (records.size() == 1 || records.stream().anyMatch(results::containsKey)) {
-            handleOneByOne(records, call);
+    public void handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
+        if (records.size() == 1
+                || !invoker.sharesTransactions()
+                || records.stream().anyMatch(results::containsKey)) {
+            handleOneByOne(records, invoker);
             return;
         }
+        var first = records.getFirst();
         try {
-            handleTogether(records, call);
+            attempt(first, () -> execute(first, decode(first, invoker.filter(records)), invoker));
         } catch (RecordFailure.Defect e) {
-            handleOneByOne(records, call);
+            handleOneByOne(records, invoker);
         }
     }
 
-    private void handleOneByOne(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
+    private void handleOneByOne(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
         var waiting = new HashSet<RecordKey>();
         var defects = new ArrayList<RecordFailure.Defect>();
         for (var record : records) {
@@ -105,7 +102,7 @@ public final class BatchHandler {
                 continue;
             }
             try {
-                handleTogether(List.of(record), call);
+                attempt(record, () -> invoker.intercept(record, it -> handleAlone(record, it, invoker)));
                 results.put(record, Result.DONE);
             } catch (RecordFailure.Outage e) {
                 if (defects.isEmpty()) {
@@ -136,89 +133,116 @@ public final class BatchHandler {
         return true;
     }
 
-    private void handleTogether(List<ConsumerRecord<byte[], byte[]>> records, Call call) {
-        var first = records.getFirst();
-        var messages = decode(records);
-        if (messages.isEmpty()) {
+    /// @param record      as it was fetched, which a failure names and a dead letter keeps
+    /// @param intercepted as it is to be handled
+    private void handleAlone(
+            ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> intercepted, Invoker invoker) {
+        var deliveries = decode(record, invoker.filter(List.of(intercepted)));
+        try {
+            execute(record, deliveries, invoker);
+        } catch (RecordFailure.Defect | RecordFailure.OutageElsewhere e) {
+            var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()));
+            execute(record, deliveries, errorHandler.orElseThrow(() -> e));
+        }
+    }
+
+    /// A filter or an interceptor can fail for the same reasons as a handler.
+    private void attempt(ConsumerRecord<byte[], byte[]> first, Runnable work) {
+        try {
+            work.run();
+        } catch (RecordFailure e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw failureOf(first, e, context.probe().explains(group, e));
+        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
+            throw new RecordFailure.Defect(first, e);
+        }
+    }
+
+    private void execute(ConsumerRecord<byte[], byte[]> first, List<Delivery> deliveries, Invoker invoker) {
+        if (deliveries.isEmpty()) {
             return;
         }
         var reachedHandlers = new AtomicBoolean();
         try {
             context.transactions().execute(group, "the batch at " + RecordFailure.position(first), transaction -> {
-                var open = withoutRepetitions(messages);
+                var open = withoutRepetitions(deliveries);
                 reachedHandlers.set(true);
-                callHandlers(open, call);
+                callHandlers(open, invoker);
             });
         } catch (RuntimeException e) {
-            if (reachedHandlers.get() ? context.probe().explains(group, e) : OutageProbe.isUnavailability(e)) {
-                throw new RecordFailure.Outage(first, e);
-            }
-            context.outages().up();
-            if (context.otherServers().explain(e)) {
-                throw new RecordFailure.OutageElsewhere(first, e);
-            }
-            throw new RecordFailure.Defect(first, e);
-        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
-            throw new RecordFailure.Defect(first, e);
+            throw failureOf(
+                    first,
+                    e,
+                    reachedHandlers.get() ? context.probe().explains(group, e) : OutageProbe.isUnavailability(e));
         }
         context.outages().up();
     }
 
-    private void callHandlers(List<Message> messages, Call call) {
-        if (messages.size() > 1) {
-            preparation.accept(messages.stream().map(Message::payload).toList());
+    private RecordFailure failureOf(ConsumerRecord<byte[], byte[]> first, RuntimeException thrown, boolean isOutage) {
+        if (isOutage) {
+            return new RecordFailure.Outage(first, thrown);
         }
-        BatchWriter.together(() -> messages.forEach(message -> handle(message, call)));
+        context.outages().up();
+        return context.otherServers().explain(thrown)
+                ? new RecordFailure.OutageElsewhere(first, thrown)
+                : new RecordFailure.Defect(first, thrown);
+    }
+
+    private void callHandlers(List<Delivery> deliveries, Invoker invoker) {
+        if (deliveries.size() > 1) {
+            preparation.accept(deliveries.stream().map(Delivery::payload).toList());
+        }
+        var listHandler = invoker.listHandler().filter(any -> !deliveries.isEmpty());
+        BatchWriter.together(() -> listHandler.ifPresentOrElse(
+                handler -> observe(deliveries.getFirst(), invoker, () -> handler.accept(deliveries)),
+                () -> deliveries.forEach(delivery -> callHandler(delivery, invoker))));
     }
 
     /// Notes the messages in the inbox, and leaves out those that it had.
-    private List<Message> withoutRepetitions(List<Message> messages) {
-        var ids = messages.stream().filter(Message::once).map(Message::id).toList();
+    private List<Delivery> withoutRepetitions(List<Delivery> deliveries) {
+        var ids = deliveries.stream()
+                .filter(Delivery::once)
+                .map(delivery -> Inbox.Identity.of(delivery.envelope()))
+                .toList();
         var unknown = context.inbox().acceptAll(group, ids);
-        var open = new ArrayList<Message>();
-        for (var message : messages) {
-            if (!message.once() || unknown.remove(message.id())) {
-                open.add(message);
+        var open = new ArrayList<Delivery>();
+        for (var delivery : deliveries) {
+            if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
+                open.add(delivery);
             }
         }
         return open;
     }
 
-    private List<Message> decode(List<ConsumerRecord<byte[], byte[]>> records) {
+    private List<Delivery> decode(ConsumerRecord<byte[], byte[]> first, List<ConsumerRecord<byte[], byte[]>> records) {
         try {
             return records.stream().flatMap(record -> decode(record).stream()).toList();
         } catch (RuntimeException | StackOverflowError e) {
-            throw new RecordFailure.Defect(records.getFirst(), e);
+            throw new RecordFailure.Defect(first, e);
         }
     }
 
-    private Optional<Message> decode(ConsumerRecord<byte[], byte[]> record) {
+    private Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record) {
         var envelope = EnvelopeReader.read(record);
         return routes.find(envelope.topic(), envelope.type())
-                .map(route -> new Message(record, envelope, payloadOf(envelope, route.type()), route.once()));
+                .map(route -> new Delivery(record, envelope, route.decode(envelope, context.payloads()), route.once()));
     }
 
-    private Object payloadOf(Envelope envelope, Class<?> type) {
-        return type.equals(Envelope.class) ? envelope : context.payloads().read(envelope, type);
+    private void callHandler(Delivery delivery, Invoker invoker) {
+        Runnable handling = () -> CurrentMessage.during(delivery.envelope(), () -> invoker.invoke(delivery));
+        observe(delivery, invoker, () -> context.logKeys().during(delivery.envelope(), delivery.payload(), handling));
     }
 
     /// In the trace that the record's headers name.
-    private void handle(Message message, Call call) {
-        Runnable handling = () -> CurrentMessage.during(
-                message.envelope(), () -> call.handle(message.record(), message.payload(), message.envelope()));
+    private void observe(Delivery delivery, Invoker invoker, Runnable work) {
         KafkaListenerObservation.LISTENER_OBSERVATION
                 .observation(
-                        null,
+                        invoker.observationConvention(),
                         DefaultKafkaListenerObservationConvention.INSTANCE,
-                        () -> new KafkaRecordReceiverContext(message.record(), group, group, group, () -> null),
+                        () -> new KafkaRecordReceiverContext(delivery.record(), group, group, group, () -> null),
                         context.observations())
-                .observe(() -> context.logKeys().during(message.envelope(), message.payload(), handling));
-    }
-
-    private record Message(ConsumerRecord<byte[], byte[]> record, Envelope envelope, Object payload, boolean once) {
-        Inbox.Identity id() {
-            return Inbox.Identity.of(envelope);
-        }
+                .observe(work);
     }
 
     private enum Result {

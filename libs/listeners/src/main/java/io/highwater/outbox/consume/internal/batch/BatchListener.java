@@ -1,6 +1,5 @@
 package io.highwater.outbox.consume.internal.batch;
 
-import io.highwater.outbox.consume.internal.batch.BatchHandler.Call;
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
@@ -18,9 +17,9 @@ public record BatchListener(
         DependencyOutages otherServers,
         ConsumerLagMetrics lag,
         IntConsumer onHandled) {
-    public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Call call) {
+    public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
         try {
-            GroupKeepAlive.keepDuring(() -> batches.handle(records, call), consumer, timeout);
+            GroupKeepAlive.keepDuring(() -> batches.handle(records, invoker), consumer, timeout);
             if (consumer instanceof RetryQueue.Owner owner) {
                 owner.retryQueue()
                         .complete(records.stream()

@@ -28,7 +28,7 @@ final class GroupKeepAlive {
 
     private GroupKeepAlive() {}
 
-    /// Runs `work`, which must not use the consumer. To be called by the consumer's thread.
+    /// Runs `work`, which may use the consumer only under the [#lock]. To be called by the consumer's thread.
     static void keepDuring(Runnable work, Consumer<?, ?> consumer, HandlerTimeout timeout) {
         var watch = WATCH.get();
         watch.lend(new Loan(consumer, Thread.currentThread(), timeout));
@@ -37,6 +37,11 @@ final class GroupKeepAlive {
         } finally {
             watch.takeBack();
         }
+    }
+
+    /// What the polls for the current thread's consumer are synchronized on.
+    static Object lock() {
+        return WATCH.get();
     }
 
     private record Loan(Consumer<?, ?> consumer, Thread owner, HandlerTimeout timeout) {}

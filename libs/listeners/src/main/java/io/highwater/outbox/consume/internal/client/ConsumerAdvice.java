@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume.internal.client;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,10 @@ public abstract class ConsumerAdvice implements MethodInterceptor {
 
     protected ConsumerAdvice(Consumer<byte[], byte[]> consumer) {
         this.consumer = consumer;
+    }
+
+    public static boolean isCommit(Method method) {
+        return COMMITS.contains(method.getName());
     }
 
     /// Runs in place of the consumer's.
@@ -51,7 +56,7 @@ public abstract class ConsumerAdvice implements MethodInterceptor {
         if (name.equals("poll") && arguments[0] instanceof Duration timeout) {
             return poll(timeout);
         }
-        if (COMMITS.contains(name) && arguments.length > 0 && arguments[0] instanceof Map<?, ?> offsets) {
+        if (isCommit(call.getMethod()) && arguments.length > 0 && arguments[0] instanceof Map<?, ?> offsets) {
             arguments[0] = toCommit((Map<TopicPartition, OffsetAndMetadata>) offsets);
         }
         return call.proceed();

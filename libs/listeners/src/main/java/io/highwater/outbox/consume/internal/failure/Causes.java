@@ -11,7 +11,7 @@ import org.springframework.kafka.listener.BatchListenerFailedException;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 
 /// Looks into what a listener has thrown.
-final class Causes {
+public final class Causes {
     private Causes() {}
 
     /// What a handler threw, without what the container has put around it.
@@ -26,7 +26,7 @@ final class Causes {
     }
 
     /// An exception and all its causes, the outermost first.
-    static Stream<Throwable> causes(@Nullable Throwable thrown) {
+    public static Stream<Throwable> causes(@Nullable Throwable thrown) {
         return Stream.ofNullable(thrown).flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause));
     }
 

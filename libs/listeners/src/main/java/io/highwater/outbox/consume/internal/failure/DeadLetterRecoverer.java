@@ -21,10 +21,14 @@ public final class DeadLetterRecoverer extends DeadLetterPublishingRecoverer {
     /// A longer header of a record that is too large may be what makes it so.
     private static final int MAX_REFERENCE_HEADER_BYTES = 1_000;
 
-    public DeadLetterRecoverer(KafkaOperations<?, ?> template) {
+    private final java.util.function.Consumer<String> createIfMissing;
+
+    /// @param createIfMissing gets the topic of each dead letter, before that is sent
+    public DeadLetterRecoverer(KafkaOperations<?, ?> template, java.util.function.Consumer<String> createIfMissing) {
         super(
                 template,
                 (record, cause) -> new TopicPartition(record.topic() + DeadLetterRecoverer.SUFFIX, record.partition()));
+        this.createIfMissing = createIfMissing;
         excludeHeader(HeadersToAdd.EX_STACKTRACE);
         // Spring asks through the consumer, where each request waits behind a fetch.
         setVerifyPartition(false);
@@ -43,6 +47,7 @@ public final class DeadLetterRecoverer extends DeadLetterPublishingRecoverer {
             ProducerRecord<Object, Object> wanted,
             KafkaOperations<Object, Object> template,
             ConsumerRecord<?, ?> record) {
+        createIfMissing.accept(wanted.topic());
         var dead = record.partition() >= template.partitionsFor(wanted.topic()).size()
                 ? new ProducerRecord<>(
                         wanted.topic(), null, wanted.timestamp(), wanted.key(), wanted.value(), wanted.headers())

@@ -27,6 +27,10 @@ record FailedRecordHandler(
             if (waiting == null) {
                 continue;
             }
+            if (Causes.causeOf(defect) instanceof NackException nack) {
+                queue.postpone(waiting, nack.sleep().toMillis());
+                continue;
+            }
             var delayMs = waiting.fail(() -> backOffs.apply(defect));
             listeners.forEach(listener -> listener.failedDelivery(record, defect, waiting.failures()));
             if (delayMs != BackOffExecution.STOP) {

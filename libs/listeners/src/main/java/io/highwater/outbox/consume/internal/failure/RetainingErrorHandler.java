@@ -48,6 +48,24 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         this.backOffs = backOffs;
     }
 
+    /// For an untyped listener. The container acknowledges a record that waits, and the queue keeps the
+    /// offset before it.
+    @Override
+    public boolean handleOne(
+            Exception thrown,
+            ConsumerRecord<?, ?> record,
+            Consumer<?, ?> consumer,
+            MessageListenerContainer container) {
+        if (consumer instanceof RetryQueue.Owner owner
+                && !Causes.isOutage(thrown)
+                && owner.retryQueue().hold(record)) {
+            new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
+                    .handle(List.of(new RecordFailure.Defect(record, thrown)), owner.retryQueue(), consumer);
+            return true;
+        }
+        return super.handleOne(thrown, record, consumer, container);
+    }
+
     /// The container acknowledges all records of the batch that precede the first one returned here. Spring regroups
     /// the remaining ones in a hash map, so their order is restored.
     @Override
@@ -90,18 +108,24 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
 
     /// After a rebalance the container commits between a poll and the listener. If that is broken off, it drops the
     /// polled records, and the position is beyond them. Other commits fail alike, and then records are read twice.
+    /// The container also drops its records when an interceptor throws.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
+        var rewinds = thrown instanceof TimeoutException || thrown instanceof WakeupException;
         if (consumer instanceof RetryQueue.Owner owner) {
-            owner.retryQueue().redeliver();
+            if (rewinds) {
+                owner.retryQueue().redeliver();
+            } else {
+                owner.retryQueue().redeliverAll();
+            }
         }
         if (thrown instanceof TypedConsumerFactory.MembershipEndedException) {
             // Health then shows it, and Listeners starts it again.
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
-        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
+        var rewound = !rewinds;
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);
         }

@@ -76,6 +76,39 @@ final class PartitionQueue {
         delivered = List.of();
     }
 
+    /// For a container that handles its records one after the other: those before this offset are done.
+    void completeBefore(long offset) {
+        while (!delivered.isEmpty() && delivered.getFirst().offset() < offset) {
+            find(takeDelivered().offset()).ifPresent(this::remove);
+        }
+    }
+
+    /// Lets the next delivered record wait. Returns false if that is not the one at this offset.
+    boolean hold(long offset, long nowMs) {
+        completeBefore(offset);
+        if (delivered.isEmpty() || delivered.getFirst().offset() != offset) {
+            return false;
+        }
+        add(takeDelivered(), nowMs);
+        return true;
+    }
+
+    /// Whether an earlier record of its key is not done.
+    boolean isBehindOther(ConsumerRecord<?, ?> record) {
+        var ofKey = byKey.isEmpty() ? null : byKey.get(RecordKey.of(record));
+        return ofKey != null && ofKey.first().offset() < record.offset();
+    }
+
+    boolean hasDelivered() {
+        return !delivered.isEmpty();
+    }
+
+    private ConsumerRecord<?, ?> takeDelivered() {
+        var first = delivered.getFirst();
+        delivered = delivered.subList(1, delivered.size());
+        return first;
+    }
+
     void redeliverAt(long dueMs) {
         delivered.forEach(record -> find(record.offset()).ifPresent(waiting -> postpone(waiting, dueMs)));
         settle(offset -> true, dueMs);

@@ -1,6 +1,7 @@
 package io.highwater.outbox.consume.internal.retry;
 
 import java.nio.ByteBuffer;
+import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -8,8 +9,16 @@ import org.jspecify.annotations.Nullable;
 /// Identifies the records that must stay in order. The records of a partition that have no key count as one key.
 public record RecordKey(TopicPartition partition, @Nullable Object key) {
     public static RecordKey of(ConsumerRecord<?, ?> record) {
-        return new RecordKey(
-                partitionOf(record), record.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : record.key());
+        return new RecordKey(partitionOf(record), comparable(record.key()));
+    }
+
+    /// The deserializer of an untyped listener may make keys without `equals`. They count as none, and
+    /// so keep their order.
+    private static @Nullable Object comparable(@Nullable Object key) {
+        if (key instanceof byte[] bytes) {
+            return ByteBuffer.wrap(bytes);
+        }
+        return key instanceof String || key instanceof Number || key instanceof UUID ? key : null;
     }
 
     public static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {

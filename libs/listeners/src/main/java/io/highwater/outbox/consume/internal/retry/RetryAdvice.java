@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,26 @@ final class RetryAdvice extends ConsumerAdvice {
                 && arguments[arguments.length - 1] instanceof ConsumerRebalanceListener container) {
             arguments[arguments.length - 1] = new Revocations(container);
         }
+        if (isCommit(call.getMethod()) && (arguments.length == 0 || !(arguments[0] instanceof Map))) {
+            commitFinished(call.getMethod().getName(), arguments.length == 0 ? null : arguments[0]);
+            return null;
+        }
         return super.invoke(call);
+    }
+
+    /// A listener or a rebalance listener asks to commit the positions, which lie beyond the unfinished records.
+    private void commitFinished(String method, @Nullable Object option) {
+        var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (var partition : consumer.assignment()) {
+            committable(partition, new OffsetAndMetadata(0)).ifPresent(offset -> offsets.put(partition, offset));
+        }
+        if (method.equals("commitAsync")) {
+            consumer.commitAsync(offsets, (OffsetCommitCallback) option);
+        } else if (option instanceof Duration timeout) {
+            consumer.commitSync(offsets, timeout);
+        } else {
+            consumer.commitSync(offsets);
+        }
     }
 
     @Override

@@ -62,6 +62,42 @@ public final class RetryQueue {
         }
     }
 
+    /// For a listener of single records: this one is finished, and so are those that were delivered before it.
+    synchronized void completeThrough(ConsumerRecord<?, ?> record) {
+        queueOf(RecordKey.partitionOf(record)).ifPresent(queue -> queue.completeBefore(record.offset() + 1));
+    }
+
+    /// For a listener of single records: this one waits, and is due at once.
+    ///
+    /// @return false if it is not known as delivered, as after a revocation
+    public synchronized boolean hold(ConsumerRecord<?, ?> record) {
+        var partition = RecordKey.partitionOf(record);
+        var queue = partitions.get(partition);
+        if (queue == null || !queue.hold(record.offset(), nowMs())) {
+            return false;
+        }
+        reordered.add(partition);
+        return true;
+    }
+
+    /// As [#hold], if an earlier record of its key waits.
+    synchronized boolean holdIfKeyWaits(ConsumerRecord<?, ?> record) {
+        var queue = partitions.get(RecordKey.partitionOf(record));
+        if (queue == null) {
+            return false;
+        }
+        queue.completeBefore(record.offset());
+        return queue.isBehindOther(record) && hold(record);
+    }
+
+    /// As [#redeliver], for a container that will not fetch its dropped records again.
+    public synchronized void redeliverAll() {
+        partitions.entrySet().stream()
+                .filter(each -> each.getValue().hasDelivered())
+                .forEach(each -> reordered.add(each.getKey()));
+        redeliver();
+    }
+
     /// For a container that has dropped its batch: a retry must not count as finished, or its key would go on.
     public synchronized void redeliver() {
         queuesOf(reordered).forEach(queue -> queue.redeliverAt(nowMs() + REDELIVERY_DELAY_MS));

@@ -28,8 +28,11 @@ public record RequiredTopics(Collection<NewTopic> topics, List<String> keptForGo
                 .map(topic -> topic + DeadLetterRecoverer.SUFFIX)
                 .distinct()
                 .toList();
-        deadLetters.forEach(topic -> byName.computeIfAbsent(
-                topic, name -> defaults.apply(name).configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, FOR_GOOD))));
+        deadLetters.forEach(topic -> byName.computeIfAbsent(topic, name -> deadLetterTopic(name, defaults)));
         return new RequiredTopics(byName.values(), keepDeadLetters ? deadLetters : List.of());
+    }
+
+    static NewTopic deadLetterTopic(String name, Function<String, NewTopic> defaults) {
+        return defaults.apply(name).configs(Map.of(TopicConfig.RETENTION_MS_CONFIG, FOR_GOOD));
     }
 }

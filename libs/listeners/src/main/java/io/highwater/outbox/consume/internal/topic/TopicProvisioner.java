@@ -6,6 +6,7 @@ import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -80,7 +82,7 @@ public final class TopicProvisioner {
             return;
         }
         try (var admin = Admin.create(adminSettings)) {
-            for (var topic : createMissing(admin)) {
+            for (var topic : createMissing(admin, needed.topics())) {
                 meters.counter("highwater.topics.recreated", "topic", topic).increment();
                 LOG.atError()
                         .addKeyValue("topic", topic)
@@ -97,7 +99,7 @@ public final class TopicProvisioner {
     /// A client for every attempt: there can be none while the broker's name does not resolve.
     private boolean isReady() throws InterruptedException {
         try (var admin = Admin.create(adminSettings)) {
-            createMissing(admin);
+            createMissing(admin, needed.topics());
             var missing = acls.missing(admin);
             if (missing.isPresent()) {
                 outages.because("the cluster at %s lets this user use the topics, but not with %s. Grant it"
@@ -123,11 +125,11 @@ public final class TopicProvisioner {
     /// Where a cluster's owner has made the topics, no ACL to create them is needed.
     ///
     /// @return those that this call has created
-    private List<String> createMissing(Admin admin) throws ExecutionException, InterruptedException {
+    static List<String> createMissing(Admin admin, Collection<NewTopic> topics)
+            throws ExecutionException, InterruptedException {
         Set<String> there = admin.listTopics().names().get();
-        var missing = needed.topics().stream()
-                .filter(topic -> !there.contains(topic.name()))
-                .toList();
+        var missing =
+                topics.stream().filter(topic -> !there.contains(topic.name())).toList();
         var created = new ArrayList<String>();
         for (var creation : admin.createTopics(missing).values().entrySet()) {
             try {
@@ -185,7 +187,7 @@ public final class TopicProvisioner {
     }
 
     /// Settings of an admin client that gives up early enough to say what it waits for.
-    private static Map<String, Object> impatient(Map<String, Object> settings) {
+    static Map<String, Object> impatient(Map<String, Object> settings) {
         var copy = new HashMap<>(settings);
         copy.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 5_000);
         copy.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 5_000);

@@ -33,7 +33,7 @@ class DeadLetterRecovererTest {
             }
         };
 
-        new DeadLetterRecoverer(template)
+        new DeadLetterRecoverer(template, _ -> {})
                 .accept(
                         new ConsumerRecord<>("notes", original, 7, "key", "value"),
                         consumer,

@@ -50,6 +50,7 @@ class RetryAdviceTest {
     private final Set<ConsumerRecord<byte[], byte[]>> finished = new LinkedHashSet<>();
     private final AtomicLong nowMs = new AtomicLong();
     private final RetryQueues queues = new RetryQueues(BUFFER_BYTES, () -> nowMs.get() * 1_000_000);
+    private boolean handlesSingleRecords;
     private ConsumerRebalanceListener rebalances;
     private Consumer<byte[], byte[]> consumer = start();
 
@@ -87,6 +88,24 @@ class RetryAdviceTest {
                         .values())
                 .allSatisfy(ofKey ->
                         assertThat(ofKey).extracting(ConsumerRecord::offset).isSorted());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theSameHoldsForAListenerOfSingleRecords(long seed) {
+        handlesSingleRecords = true;
+
+        keysKeepTheirOrderAndNoCommitPassesAnUnfinishedRecord(seed);
+    }
+
+    @Test
+    void aCommitWithoutOffsetsStaysBeforeAWaitingRecord() {
+        IntStream.range(0, 3).forEach(key -> append(FIRST, key));
+        handle(poll(), record -> record.offset() == 1);
+
+        consumer.commitSync();
+
+        assertThat(committed).containsEntry(FIRST, 1L);
     }
 
     @Test
@@ -164,6 +183,10 @@ class RetryAdviceTest {
 
     /// Acknowledges all records, as the container does.
     private void handle(ConsumerRecords<byte[], byte[]> batch, Predicate<ConsumerRecord<?, ?>> fails) {
+        if (handlesSingleRecords) {
+            batch.forEach(record -> handle(record, fails));
+            return;
+        }
         var failed = new HashMap<RecordKey, ConsumerRecord<?, ?>>();
         var unfinished = new ArrayList<ConsumerRecord<?, ?>>();
         for (var record : batch) {
@@ -182,6 +205,24 @@ class RetryAdviceTest {
         for (var record : failed.values()) {
             var waiting = queue().find(record).orElseThrow();
             queue().postpone(waiting, waiting.fail(() -> new FixedBackOff(100)));
+        }
+    }
+
+    /// Commits after some records, as a container does with `AckMode.COUNT`.
+    private void handle(ConsumerRecord<byte[], byte[]> record, Predicate<ConsumerRecord<?, ?>> fails) {
+        if (queue().holdIfKeyWaits(record)) {
+            assertThat(queue().find(record)).isPresent();
+        } else if (fails.test(record)) {
+            assertThat(queue().hold(record)).isTrue();
+            var waiting = queue().find(record).orElseThrow();
+            queue().postpone(waiting, waiting.fail(() -> new FixedBackOff(100)));
+        } else {
+            finished.add(record);
+            queue().completeThrough(record);
+        }
+        acknowledged.put(RecordKey.partitionOf(record), new OffsetAndMetadata(record.offset() + 1));
+        if (record.offset() % 3 == 0) {
+            commit();
         }
     }
 

@@ -1,0 +1,47 @@
+package io.highwater.outbox.consume;
+
+import static org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
+
+import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+
+/// Chooses the factory of a listener that the [TypedListenerDetector] has found. Spring asks for a factory while it
+/// creates the listener's bean, which may itself define beans that the real factories need, so this one needs none.
+/// Spring's retry topics accept only a subclass of the concurrent factory.
+final class RoutingContainerFactory extends ConcurrentKafkaListenerContainerFactory<Object, Object> {
+    static final String NAME = "highwaterRoutingContainerFactory";
+
+    private final ConfigurableListableBeanFactory beans;
+
+    RoutingContainerFactory(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The registry takes a container of any records.
+    public ConcurrentMessageListenerContainer<Object, Object> createListenerContainer(KafkaListenerEndpoint endpoint) {
+        var listener = ListenerDeclaration.of((MethodKafkaListenerEndpoint<?, ?>) endpoint, beans);
+        return (ConcurrentMessageListenerContainer<Object, Object>)
+                factoryOf(listener).createListenerContainer(endpoint);
+    }
+
+    private KafkaListenerContainerFactory<?> factoryOf(ListenerDeclaration listener) {
+        var typed = factory(MessageListenerContainerFactory.NAME);
+        if (listener.any(ListenerMethod::takesPlainMessage)) {
+            return typed;
+        }
+        var usual = factory(DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME);
+        return usual.equals(typed) || new ApplicationConverters(beans).leaveToLibrary(listener, usual) ? typed : usual;
+    }
+
+    private KafkaListenerContainerFactory<?> factory(String name) {
+        return beans.getBean(name, KafkaListenerContainerFactory.class);
+    }
+}

@@ -1,0 +1,61 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.highwater.outbox.consume.internal.retry.RetryQueue;
+import io.highwater.outbox.consume.internal.retry.WaitingRecord;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.springframework.kafka.support.JsonKafkaHeaderMapper;
+import org.springframework.kafka.support.KafkaHeaderMapper;
+import org.springframework.kafka.support.KafkaHeaders;
+import org.springframework.kafka.support.SimpleKafkaHeaderMapper;
+import org.springframework.kafka.support.converter.MessagingMessageConverter;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.support.GenericMessage;
+
+/// Makes the `Message` of an [Invocation], whose payload is decoded already. Headers are mapped only where they are
+/// needed, so that an odd one fails no other method.
+final class InvocationConverter extends MessagingMessageConverter {
+    private static final KafkaHeaderMapper HEADERS = new JsonKafkaHeaderMapper();
+
+    InvocationConverter() {
+        setHeaderMapper(SimpleKafkaHeaderMapper.forInboundOnlyWithMatchers("!*"));
+    }
+
+    @Override
+    public Message<?> toMessage(
+            ConsumerRecord<?, ?> shown,
+            @Nullable Object acknowledgment,
+            @Nullable Object consumer,
+            @Nullable Type type) {
+        var invocation = (Invocation) Objects.requireNonNull(acknowledgment);
+        var delivery = invocation.deliveries.getFirst();
+        var record = delivery.record();
+        var isForErrorHandler = invocation.earlierFailure != null;
+        var headers = new HashMap<String, Object>();
+        if (invocation.signature.needsHeaders() || isForErrorHandler) {
+            HEADERS.toHeaders(record.headers(), headers);
+            headers.put(KafkaHeaders.DELIVERY_ATTEMPT, attemptOf(record, consumer));
+        }
+        headers.putAll(super.toMessage(record, acknowledgment, consumer, type).getHeaders());
+        if (isForErrorHandler) {
+            headers.put(KafkaHeaders.NATIVE_HEADERS, record.headers());
+            headers.put(KafkaHeaders.RAW_DATA, record);
+        } else if (invocation.signature.takesKeyAsText()) {
+            headers.put(KafkaHeaders.RECEIVED_KEY, delivery.envelope().key());
+        }
+        return new GenericMessage<>(delivery.payload(), headers);
+    }
+
+    private static int attemptOf(ConsumerRecord<?, ?> record, @Nullable Object consumer) {
+        return consumer instanceof RetryQueue.Owner owner
+                ? 1
+                        + owner.retryQueue()
+                                .find(record)
+                                .map(WaitingRecord::failures)
+                                .orElse(0)
+                : 1;
+    }
+}

@@ -1,0 +1,165 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.consume.internal.batch.Routes;
+import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration.Reference;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
+import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.RecordInterceptor;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
+import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Chooses the filter and the interceptors of one typed listener. As in spring-kafka, what is set on the listener or on
+/// its container has precedence over the application's beans.
+///
+/// Thread-safety: any thread.
+public final class ListenerHooks {
+    private static final Logger LOG = LoggerFactory.getLogger(ListenerHooks.class);
+
+    private final ListenerDeclaration listener;
+    private final Routes routes;
+    private final AbstractMessageListenerContainer<byte[], byte[]> container;
+    private final Context context;
+    private final @Nullable RecordFilter filter;
+    /// Looked up at the first record, when the application has finished its container.
+    private final SingletonSupplier<Optional<RecordInterception>> interception;
+
+    /// @param shared empty if `highwater.listener.container-beans` is off
+    /// @param filter that of the container factory
+    public record Context(
+            ConfigurableListableBeanFactory beans,
+            PayloadReader payloads,
+            Optional<ContainerBeans> shared,
+            @Nullable RecordFilterStrategy<?, ?> filter) {}
+
+    /// @param container as the endpoint has set it up
+    public ListenerHooks(
+            ListenerDeclaration listener,
+            Routes routes,
+            AbstractMessageListenerContainer<byte[], byte[]> container,
+            Context context) {
+        this.listener = listener;
+        this.routes = routes;
+        this.container = container;
+        this.context = context;
+        this.filter = namedFilter().or(this::sharedFilter).orElse(null);
+        this.interception = SingletonSupplier.of(this::recordInterception);
+        context.shared().ifPresent(this::configureContainer);
+    }
+
+    @SuppressWarnings("rawtypes") // A class literal has no type arguments.
+    private Optional<RecordFilter> namedFilter() {
+        return listener.resolve(KafkaListener::filter, RecordFilterStrategy.class, context.beans())
+                .map(named -> {
+                    var format = RecordFormat.declaredBy(named.type());
+                    if (format.equals(RecordFormat.BYTES) && named.type().resolveGeneric(1) != byte[].class) {
+                        LOG.warn(
+                                "The filter of the typed listener {} gets keys and values as byte[]. For others, declare its bean as RecordFilterStrategy<String, TheMessage>.",
+                                listener);
+                    }
+                    return new RecordFilter(untyped(named.instance()), viewIn(format), false);
+                });
+    }
+
+    /// Empty too if the endpoint may have a filter of its own that is not known here. Its adapter then keeps that one.
+    private Optional<RecordFilter> sharedFilter() {
+        var adapterFilters =
+                container.getContainerProperties().getMessageListener() instanceof DelegatingMessageListener;
+        if (adapterFilters && (listener.sets(KafkaListener::filter) || !listener.isComplete())) {
+            return Optional.empty();
+        }
+        RecordFilterStrategy<?, ?> bean =
+                context.shared().map(it -> it.filters().getIfUnique()).orElse(null);
+        return Optional.<RecordFilterStrategy<?, ?>>ofNullable(context.filter() == null ? bean : context.filter())
+                .map(it -> new RecordFilter(untyped(it), viewFor(it, RecordFilterStrategy.class, bean), true));
+    }
+
+    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
+    private Optional<RecordInterception> recordInterception() {
+        if (listener.any(ListenerMethod::takesList)) {
+            return Optional.empty();
+        }
+        return context.shared().map(shared -> {
+            var bean = shared.recordInterceptors().getIfUnique();
+            var own = container.getRecordInterceptor();
+            var chosen = own == null ? bean : (RecordInterceptor<Object, Object>) (Object) own;
+            return chosen == null
+                    ? null
+                    : new RecordInterception(chosen, viewFor(chosen, RecordInterceptor.class, bean));
+        });
+    }
+
+    private void configureContainer(ContainerBeans shared) {
+        shared.configure(container);
+        if (listener.any(ListenerMethod::takesList) && container.getBatchInterceptor() == null) {
+            shared.batchInterceptors()
+                    .ifUnique(bean ->
+                            container.setBatchInterceptor(new BatchInterception(bean, viewIn(shared.format()))));
+        }
+    }
+
+    /// @param bean the application's of this kind, which gets records as it does from untyped listeners
+    private RecordView viewFor(Object hook, Class<?> kind, @Nullable Object bean) {
+        return viewIn(context.shared()
+                .filter(shared -> hook.equals(bean))
+                .map(ContainerBeans::format)
+                .orElseGet(() -> RecordFormat.declaredBy(Reference.typeOf(hook, kind, context.beans()))));
+    }
+
+    private RecordView viewIn(RecordFormat format) {
+        var json = context.beans().getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared);
+        return new RecordView(listener, format, routes, context.payloads(), json);
+    }
+
+    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
+    private static RecordFilterStrategy<Object, Object> untyped(RecordFilterStrategy<?, ?> filter) {
+        return (RecordFilterStrategy<Object, Object>) filter;
+    }
+
+    /// Whether [#filter] applies the filter that the endpoint's adapter has, if it has one.
+    boolean replacesFilter() {
+        return filter != null;
+    }
+
+    /// Also discards the listener's own dead letters. Each would otherwise fail again, and make another one.
+    List<ConsumerRecord<byte[], byte[]>> filter(List<ConsumerRecord<byte[], byte[]>> records) {
+        var pattern = container.getContainerProperties().getTopicPattern();
+        var wanted = pattern == null
+                ? records
+                : records.stream()
+                        .filter(record -> !isDeadLetterOf(pattern, record.topic()))
+                        .toList();
+        return filter == null ? wanted : filter.apply(wanted);
+    }
+
+    private static boolean isDeadLetterOf(Pattern pattern, String topic) {
+        return topic.endsWith(DeadLetterRecoverer.SUFFIX)
+                && pattern.matcher(topic.substring(0, topic.length() - DeadLetterRecoverer.SUFFIX.length()))
+                        .matches();
+    }
+
+    Optional<RecordInterception> interception() {
+        return interception.obtain();
+    }
+
+    @Nullable
+    KafkaListenerObservationConvention observationConvention() {
+        return container.getContainerProperties().getObservationConvention();
+    }
+}

@@ -1,0 +1,70 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.highwater.outbox.consume.internal.batch.Delivery;
+import io.highwater.outbox.consume.internal.batch.Invoker;
+import io.highwater.outbox.consume.internal.failure.Causes;
+import io.highwater.outbox.outage.Failure;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
+
+/// Calls a typed listener's methods for the records of one poll.
+///
+/// @param consumer as the application's code gets it
+record MethodInvoker(
+        TypedListenerAdapter listener,
+        org.apache.kafka.clients.consumer.Consumer<Object, Object> consumer,
+        @Nullable Exception earlierFailure)
+        implements Invoker {
+
+    @Override
+    public void invoke(Delivery delivery) {
+        listener.call(List.of(delivery), consumer, earlierFailure);
+    }
+
+    @Override
+    public Optional<Consumer<List<Delivery>>> listHandler() {
+        return listener.takesLists()
+                ? Optional.of(deliveries -> listener.call(deliveries, consumer, earlierFailure))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean sharesTransactions() {
+        return listener.sharesTransactions();
+    }
+
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> filter(List<ConsumerRecord<byte[], byte[]>> records) {
+        return listener.hooks().filter(records);
+    }
+
+    @Override
+    public void intercept(ConsumerRecord<byte[], byte[]> record, Consumer<ConsumerRecord<byte[], byte[]>> handling) {
+        listener.hooks()
+                .interception()
+                .ifPresentOrElse(it -> it.around(record, consumer, handling), () -> handling.accept(record));
+    }
+
+    /// A deadlock or a lost connection is not the message's fault, and an error handler would discard it for good.
+    @Override
+    public Optional<Invoker> errorHandlerFor(Throwable failure) {
+        return failure instanceof Invocation.MethodFailedException method && !isTransientSqlFailure(method.thrown)
+                ? Optional.of(new MethodInvoker(listener, consumer, method.thrown))
+                : Optional.empty();
+    }
+
+    private static boolean isTransientSqlFailure(Exception thrown) {
+        return Failure.of(thrown) == Failure.INFRASTRUCTURE
+                && Causes.causes(thrown).anyMatch(SQLException.class::isInstance);
+    }
+
+    @Override
+    public @Nullable KafkaListenerObservationConvention observationConvention() {
+        return listener.hooks().observationConvention();
+    }
+}

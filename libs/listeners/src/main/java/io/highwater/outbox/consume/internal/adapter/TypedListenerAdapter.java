@@ -1,0 +1,145 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.highwater.outbox.consume.internal.batch.BatchListener;
+import io.highwater.outbox.consume.internal.batch.Delivery;
+import io.highwater.outbox.consume.internal.batch.HandlerConsumer;
+import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.listener.BatchAcknowledgingConsumerAwareMessageListener;
+import org.springframework.kafka.listener.BatchMessageListener;
+import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.MessageListener;
+import org.springframework.kafka.listener.adapter.AbstractDelegatingMessageListenerAdapter;
+import org.springframework.kafka.listener.adapter.BatchMessagingMessageListenerAdapter;
+import org.springframework.kafka.listener.adapter.MessagingMessageListenerAdapter;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.kafka.support.converter.BatchMessagingMessageConverter;
+import org.springframework.kafka.support.converter.MessagingMessageConverter;
+import org.springframework.messaging.handler.annotation.support.MessageHandlerMethodFactory;
+
+/// The listener of a typed `@KafkaListener`'s container. It takes batches of bytes, and has spring-kafka's adapter of
+/// the endpoint call the methods, inside the transactions of a [BatchListener].
+///
+/// Thread-safety: any consumer's thread.
+public final class TypedListenerAdapter extends AbstractDelegatingMessageListenerAdapter<Object>
+        implements BatchAcknowledgingConsumerAwareMessageListener<byte[], byte[]> {
+    private static final Logger LOG = LoggerFactory.getLogger(TypedListenerAdapter.class);
+
+    private final ListenerDeclaration declaration;
+    private final BatchListener batches;
+    private final ListenerHooks hooks;
+    private final Map<Class<?>, Signature> signatures = new ConcurrentHashMap<>();
+    private final boolean takesLists;
+    private final boolean hasEffectsOutsideTransaction;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    /// @param adapter what the endpoint has set up after [#prepare]
+    public TypedListenerAdapter(
+            Object adapter, ListenerDeclaration declaration, BatchListener batches, ListenerHooks hooks) {
+        super(hooks.replacesFilter() ? withoutFilter(adapter) : adapter);
+        this.declaration = declaration;
+        this.batches = batches;
+        this.hooks = hooks;
+        this.takesLists = declaration.any(ListenerMethod::takesList);
+        this.hasEffectsOutsideTransaction = declaration.any(
+                method -> method.returnsAsyncResult() || method.replies() || method.takes(Acknowledgment.class));
+        // The payloads are decoded already, whatever converters the factory has.
+        if (withoutFilter(adapter) instanceof BatchMessagingMessageListenerAdapter<?, ?> lists) {
+            lists.setBatchMessageConverter(new BatchMessagingMessageConverter(null));
+            lists.setMessageConverter(new MessagingMessageConverter());
+        } else {
+            ((MessagingMessageListenerAdapter<?, ?>) withoutFilter(adapter))
+                    .setMessageConverter(new InvocationConverter());
+        }
+    }
+
+    /// To be called before the endpoint sets up its container.
+    ///
+    /// @param usual the application's way to call the methods of listeners
+    public static void prepare(
+            MethodKafkaListenerEndpoint<?, ?> endpoint,
+            ListenerDeclaration declaration,
+            MessageHandlerMethodFactory usual) {
+        var mayHaveErrorHandler = declaration.sets(KafkaListener::errorHandler) || !declaration.isComplete();
+        endpoint.setMessageHandlerMethodFactory(new InvocationMethodFactory(usual, mayHaveErrorHandler));
+        endpoint.setBatchListener(declaration.any(ListenerMethod::takesList));
+    }
+
+    private static Object withoutFilter(Object adapter) {
+        return adapter instanceof DelegatingMessageListener<?> filter ? filter.getDelegate() : adapter;
+    }
+
+    @Override
+    public void onMessage(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            @Nullable Acknowledgment acknowledgment,
+            @Nullable Consumer<?, ?> consumer) {
+        var forHandlers = HandlerConsumer.of(Objects.requireNonNull(consumer));
+        var interception = hooks.interception();
+        interception.ifPresent(it -> it.report(() -> it.interceptor().setupThreadState(forHandlers)));
+        try {
+            batches.onMessages(records, consumer, new MethodInvoker(this, forHandlers, null));
+        } finally {
+            interception.ifPresent(it -> it.report(() -> it.interceptor().clearThreadState(forHandlers)));
+        }
+    }
+
+    /// Results are awaited. Otherwise the container would pause until each record is acknowledged.
+    @Override
+    public boolean isAsyncReplies() {
+        return false;
+    }
+
+    ListenerHooks hooks() {
+        return hooks;
+    }
+
+    boolean takesLists() {
+        return takesLists;
+    }
+
+    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
+    boolean sharesTransactions() {
+        return takesLists
+                || (!hasEffectsOutsideTransaction && hooks.interception().isEmpty());
+    }
+
+    /// @param deliveries     one, unless the method takes lists
+    /// @param earlierFailure for the error handler, which is then called in place of the method
+    @SuppressWarnings("unchecked")
+    void call(List<Delivery> deliveries, Consumer<Object, Object> consumer, @Nullable Exception earlierFailure) {
+        var payload = deliveries.getFirst().payload();
+        var signature =
+                signatures.computeIfAbsent(payload.getClass(), type -> Signature.of(declaration.methodFor(payload)));
+        var records = new ArrayList<ConsumerRecord<Object, Object>>();
+        deliveries.forEach(delivery -> records.add(signature.format().apply(delivery.record(), delivery.payload())));
+        var invocation = new Invocation(signature, deliveries, earlierFailure);
+        if (!takesLists) {
+            ((MessageListener<Object, Object>) delegate).onMessage(records.getFirst(), invocation, consumer);
+        } else if (((BatchMessageListener<?, ?>) delegate).wantsPollResult()) {
+            ((BatchMessageListener<Object, Object>) delegate)
+                    .onMessage(RecordView.batchOf(records), invocation, consumer);
+        } else {
+            ((BatchMessageListener<Object, Object>) delegate).onMessage(records, invocation, consumer);
+        }
+        invocation.end();
+        if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "The typed listener {} has returned without acknowledge(), which counts as success. To get a message again, throw or call nack().",
+                    signature.method());
+        }
+    }
+}

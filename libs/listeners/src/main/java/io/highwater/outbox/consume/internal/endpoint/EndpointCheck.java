@@ -1,0 +1,180 @@
+package io.highwater.outbox.consume.internal.endpoint;
+
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.schema.SetupException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.RetryableTopic;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ContainerGroupSequencer;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.listener.adapter.ConsumerRecordMetadata;
+import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
+import org.springframework.kafka.support.ShareAcknowledgment;
+import org.springframework.kafka.support.TopicPartitionOffset;
+import org.springframework.kafka.support.converter.MessagingMessageConverter;
+import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.util.StringUtils;
+
+/// Refuses a typed listener that cannot work as it is written. If it can, but one part has no effect, it only warns.
+public record EndpointCheck(
+        MethodKafkaListenerEndpoint<?, ?> endpoint, ListenerDeclaration listener, ListableBeanFactory beans) {
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointCheck.class);
+
+    /// @param replyTemplate of the container factory
+    /// @throws SetupException which names the method, and what to write instead
+    public void run(@Nullable KafkaTemplate<?, ?> replyTemplate) {
+        for (var method : listener.methods()) {
+            checkPayload(method);
+            checkOtherParameters(method);
+            checkResult(method, replyTemplate);
+        }
+        checkRetryTopics();
+        checkConsumerProperties();
+        checkAttributes();
+    }
+
+    private void checkPayload(ListenerMethod method) {
+        if (!method.messageParameters().allMatch(PayloadParameter::isSupported)) {
+            throw refusal(
+                    method,
+                    "has its message in a type that is not supported: take the message itself, a Message or a"
+                            + " ConsumerRecord of it, or a List of one of these");
+        }
+        if (!(endpoint instanceof MultiMethodKafkaListenerEndpoint)) {
+            return;
+        }
+        var isChosenByClass = method.messageParameters().anyMatch(PayloadParameter::isPlain);
+        if (method.mentionsMessages() && (method.takesList() || !(isChosenByClass || method.isDefault()))) {
+            throw refusal(
+                    method,
+                    "would never be called, because a @KafkaHandler is chosen by the class of its payload: take %s itself"
+                            .formatted(method.messageClasses().getFirst().getSimpleName()));
+        }
+        if (!method.mentionsMessages() && !method.isDefault()) {
+            warn(method, "takes no class with @MessageType, so no type is routed to it. For all others, set isDefault");
+        }
+    }
+
+    private static void checkOtherParameters(ListenerMethod method) {
+        if (method.takes(ShareAcknowledgment.class)) {
+            throw refusal(method, "takes a ShareAcknowledgment: remove it, or name a share container factory");
+        }
+        if (method.takesList() && (method.takes(Envelope.class) || method.takes(ConsumerRecordMetadata.class))) {
+            throw refusal(method, "takes many messages, but the details of only one: take a List of ConsumerRecord");
+        }
+        var key = method.recordFormat().orElse(RecordFormat.BYTES).key();
+        if (key != byte[].class && !DefaultConversionService.getSharedInstance().canConvert(String.class, key)) {
+            throw refusal(method, "takes its key as %s: take it as String or byte[]".formatted(key.getSimpleName()));
+        }
+    }
+
+    private void checkResult(ListenerMethod method, @Nullable KafkaTemplate<?, ?> replyTemplate) {
+        if (method.replies() && (replyTemplate == null || !canSend(replyTemplate, method))) {
+            throw refusal(
+                    method,
+                    "replies by @SendTo or by returning a Message, which is outside its transaction: return void, and"
+                            + " call Outbox.append");
+        }
+        if (method.replies() || method.has(SendTo.class)) {
+            warn(method, "can lose or repeat what it sends by @SendTo or as a Message. Call Outbox.append instead");
+        }
+        if (method.isFireAndForgetOn(endpoint.getBean())) {
+            warn(method, "runs on the consumer's thread despite @Async, so that no failure is lost. Remove @Async");
+        }
+    }
+
+    /// spring-kafka drops a reply that the template cannot serialize, without a word.
+    private static boolean canSend(KafkaTemplate<?, ?> template, ListenerMethod method) {
+        var result = new PayloadParameter(ResolvableType.forMethodReturnType(method.method()));
+        var producers = template.getProducerFactory();
+        var takesOnlyBytes = template.getMessageConverter().getClass() == MessagingMessageConverter.class
+                && producers.getValueSerializer() == null
+                && RecordFormat.names(
+                        producers.getConfigurationProperties().get(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG),
+                        ByteArraySerializer.class);
+        return !takesOnlyBytes || !(result.mentionsMessages() || result.payloadClass() == String.class);
+    }
+
+    private void checkRetryTopics() {
+        var topics = Stream.concat(
+                        endpoint.getTopics().stream(),
+                        Stream.ofNullable(endpoint.getTopicPartitionsToAssign())
+                                .flatMap(Arrays::stream)
+                                .map(TopicPartitionOffset::getTopic))
+                .toArray(String[]::new);
+        if (listener.any(method -> method.has(RetryableTopic.class))) {
+            throw refusal(listener, "has its own retries: remove @RetryableTopic, and set highwater.listener.attempts");
+        }
+        if (beans.getBeansOfType(RetryTopicConfiguration.class).values().stream()
+                .anyMatch(retryTopics -> retryTopics.hasConfigurationForTopics(topics))) {
+            throw refusal(listener, "has its own retries: exclude its topics from the RetryTopicConfiguration");
+        }
+    }
+
+    private void checkConsumerProperties() {
+        var properties = Objects.requireNonNullElseGet(endpoint.getConsumerProperties(), Properties::new);
+        for (var name :
+                List.of(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG)) {
+            if (properties.containsKey(name) && RecordFormat.resultOf(properties.get(name)) != byte[].class) {
+                throw refusal(listener, "decodes its records itself: remove %s from its properties".formatted(name));
+            }
+        }
+        if (Boolean.parseBoolean(properties
+                .getProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "")
+                .strip())) {
+            warn(listener, "does not use enable.auto.commit, because it commits offsets after its transactions");
+        }
+    }
+
+    private void checkAttributes() {
+        if (listener.sets(KafkaListener::contentTypeConverter)) {
+            warn(listener, "does not use its contentTypeConverter, because it reads JSON with the JsonMapper bean");
+        }
+        if (endpoint.getGroup() != null
+                && !Boolean.FALSE.equals(endpoint.getAutoStartup())
+                && beans.getBeanNamesForType(ContainerGroupSequencer.class).length > 0) {
+            warn(listener, "waits for a ContainerGroupSequencer only with autoStartup = \"false\"");
+        }
+    }
+
+    /// Checks the container, once the application has customized it.
+    public void checkContainer(MessageListenerContainer container, ContainerProperties.AckMode ackMode) {
+        var properties = container.getContainerProperties();
+        if (endpoint.getAckMode() != null || properties.getAckMode() != ackMode || properties.isAsyncAcks()) {
+            warn(listener, "does not use its ackMode, because it commits offsets after its transactions");
+        }
+        if (StringUtils.hasText(container.getGroupId())
+                || properties.getKafkaConsumerProperties().containsKey(ConsumerConfig.GROUP_ID_CONFIG)) {
+            return;
+        }
+        if (container.isAutoStartup() && properties.getTopicPartitions() == null) {
+            throw refusal(listener, "has no consumer group: set its groupId, or spring.kafka.consumer.group-id");
+        }
+        warn(listener, "has no consumer group, and shares its inbox with all others that have none. Set its groupId");
+    }
+
+    private static SetupException refusal(Object method, String sentence) {
+        return new SetupException("The typed listener %s %s.".formatted(method, sentence));
+    }
+
+    private static void warn(Object method, String sentence) {
+        LOG.warn("The typed listener {} {}.", method, sentence);
+    }
+}

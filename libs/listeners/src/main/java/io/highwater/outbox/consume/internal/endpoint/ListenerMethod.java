@@ -1,0 +1,185 @@
+package io.highwater.outbox.consume.internal.endpoint;
+
+import io.highwater.outbox.Envelope;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotatedMethod;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.listener.adapter.AdapterUtils;
+import org.springframework.kafka.listener.adapter.ConsumerRecordMetadata;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.kafka.support.KafkaHeaders;
+import org.springframework.kafka.support.KafkaUtils;
+import org.springframework.kafka.support.ShareAcknowledgment;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.Headers;
+import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.messaging.support.MessageHeaderAccessor;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+
+/// The signature of a `@KafkaListener` or `@KafkaHandler` method.
+///
+/// Thread-safety: immutable.
+public final class ListenerMethod {
+    /// Parameters of these types describe the delivery, and are never the payload.
+    private static final List<Class<?>> CONTEXT_TYPES = List.of(
+            Envelope.class,
+            Acknowledgment.class,
+            ShareAcknowledgment.class,
+            Consumer.class,
+            ConsumerRecordMetadata.class,
+            MessageHeaders.class,
+            MessageHeaderAccessor.class);
+
+    private final Method method;
+    private final Class<?> beanType;
+    private final List<MethodParameter> parameters;
+    private final List<PayloadParameter> payloads;
+
+    /// @param beanType resolves the type variables of an inherited method
+    public ListenerMethod(Method method, Class<?> beanType) {
+        this.method = method;
+        this.beanType = beanType;
+        this.parameters = List.of(new AnnotatedMethod(method).getMethodParameters());
+        this.payloads = parameters.stream()
+                .filter(ListenerMethod::mayBePayload)
+                .map(parameter -> ResolvableType.forMethodParameter(parameter, ResolvableType.forClass(beanType)))
+                .map(PayloadParameter::new)
+                .toList();
+    }
+
+    private static boolean mayBePayload(MethodParameter parameter) {
+        return !isHeader(parameter)
+                && !AdapterUtils.isKotlinContinuation(parameter.getParameterType())
+                && CONTEXT_TYPES.stream().noneMatch(type -> type.isAssignableFrom(parameter.getParameterType()));
+    }
+
+    private static boolean isHeader(MethodParameter parameter) {
+        return parameter.hasParameterAnnotation(Header.class) || parameter.hasParameterAnnotation(Headers.class);
+    }
+
+    public Method method() {
+        return method;
+    }
+
+    /// The classes of its parameters that stand for messages, without their wrappers.
+    public List<Class<?>> messageClasses() {
+        return messageParameters().<Class<?>>map(PayloadParameter::payloadClass).toList();
+    }
+
+    /// Whether a message class occurs anywhere in the type of a parameter.
+    public boolean mentionsMessages() {
+        return messageParameters().findAny().isPresent();
+    }
+
+    /// Whether a parameter is declared with a message class itself, and not with a wrapper or a type variable.
+    public boolean takesPlainMessage() {
+        return Stream.of(method.getParameterTypes()).anyMatch(MessageClasses::standsForMessages);
+    }
+
+    /// The class that the payload of any type is decoded as, if this is the default handler.
+    public Class<?> payloadClass() {
+        return payloads.stream()
+                .<Class<?>>map(PayloadParameter::payloadClass)
+                .filter(type -> !type.isAssignableFrom(String.class))
+                .findFirst()
+                .orElse(String.class);
+    }
+
+    boolean accepts(Object payload) {
+        return payloads.stream().anyMatch(parameter -> parameter.type().isInstance(payload));
+    }
+
+    public boolean takesList() {
+        return messageParameters().anyMatch(PayloadParameter::isList);
+    }
+
+    /// Empty unless it takes whole records.
+    public Optional<RecordFormat> recordFormat() {
+        return payloads.stream()
+                .flatMap(parameter -> parameter.recordFormat().stream())
+                .findFirst();
+    }
+
+    public boolean takes(Class<?> type) {
+        return parameters.stream().anyMatch(parameter -> type.isAssignableFrom(parameter.getParameterType()));
+    }
+
+    public boolean takesHeaders() {
+        return parameters.stream().anyMatch(ListenerMethod::isHeader)
+                || Stream.of(Message.class, MessageHeaders.class, MessageHeaderAccessor.class)
+                        .anyMatch(this::takes);
+    }
+
+    public boolean takesKeyAsBytes() {
+        return parameters.stream().anyMatch(parameter -> {
+            var header = parameter.getParameterAnnotation(Header.class);
+            var type = ResolvableType.forMethodParameter(parameter);
+            return header != null
+                    && header.name().equals(KafkaHeaders.RECEIVED_KEY)
+                    && (type.toClass() == byte[].class || type.asCollection().resolveGeneric(0) == byte[].class);
+        });
+    }
+
+    public boolean isDefault() {
+        var handler = AnnotationUtils.findAnnotation(implementation(), KafkaHandler.class);
+        return handler != null && handler.isDefault();
+    }
+
+    /// Whether its work may go on after it has returned.
+    public boolean returnsAsyncResult() {
+        return KotlinDetector.isSuspendingFunction(method) || AsyncResults.isAsync(method.getReturnType());
+    }
+
+    /// Whether Spring would run it on another thread, with no result to wait for.
+    public boolean isFireAndForgetOn(Object bean) {
+        return method.getReturnType() == void.class
+                && has(Async.class)
+                && bean instanceof Advised proxy
+                && Stream.of(proxy.getAdvisors()).anyMatch(AsyncAnnotationAdvisor.class::isInstance);
+    }
+
+    /// Whether spring-kafka sends its result to a topic.
+    public boolean replies() {
+        return method.getReturnType() != void.class
+                && (has(SendTo.class) || KafkaUtils.returnTypeMessageOrCollectionOf(method));
+    }
+
+    /// Whether the method or the class of its bean has the annotation.
+    public boolean has(Class<? extends Annotation> annotation) {
+        return AnnotatedElementUtils.hasAnnotation(implementation(), annotation)
+                || AnnotatedElementUtils.hasAnnotation(beanType, annotation);
+    }
+
+    /// For a JDK proxy, an endpoint has the method of the interface.
+    Method implementation() {
+        return AopUtils.getMostSpecificMethod(method, beanType);
+    }
+
+    Stream<PayloadParameter> messageParameters() {
+        return payloads.stream().filter(PayloadParameter::mentionsMessages);
+    }
+
+    /// As `Loans.on(BookLent, Envelope)`.
+    @Override
+    public String toString() {
+        return Stream.of(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(", ", beanType.getSimpleName() + "." + method.getName() + "(", ")"));
+    }
+}

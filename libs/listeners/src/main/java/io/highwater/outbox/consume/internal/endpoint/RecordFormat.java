@@ -1,0 +1,107 @@
+package io.highwater.outbox.consume.internal.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
+
+/// The classes of key and value that the application's code expects in a record. A typed listener's consumer reads
+/// bytes, so that a dead letter keeps them.
+///
+/// @param key   `byte[]`, or a class that the key's text is converted to
+/// @param value `byte[]`, `String`, or a supertype of the decoded messages that the code gets
+public record RecordFormat(Class<?> key, Class<?> value) {
+    public static final RecordFormat BYTES = new RecordFormat(byte[].class, byte[].class);
+
+    /// Code that leaves both classes open gets bytes, which is what programs for 1.0.0 rely on.
+    ///
+    /// @param type with the classes of key and value as its two arguments
+    public static RecordFormat declaredBy(ResolvableType type) {
+        var key = type.getGeneric(0).toClass();
+        var value = type.getGeneric(1).toClass();
+        if (value == byte[].class || (value == Object.class && (key == Object.class || key == byte[].class))) {
+            return new RecordFormat(key == Object.class ? byte[].class : key, byte[].class);
+        }
+        return new RecordFormat(key == Object.class ? String.class : key, value);
+    }
+
+    /// What the untyped listeners of these consumers get. The decoded message stands in for the result of any
+    /// deserializer other than those of text and bytes.
+    public static RecordFormat deserializedBy(ConsumerFactory<?, ?> consumers) {
+        var settings = consumers.getConfigurationProperties();
+        var key = resultOf(
+                consumers.getKeyDeserializer(),
+                settings.get(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG),
+                settings.get(ErrorHandlingDeserializer.KEY_DESERIALIZER_CLASS));
+        var value = resultOf(
+                consumers.getValueDeserializer(),
+                settings.get(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG),
+                settings.get(ErrorHandlingDeserializer.VALUE_DESERIALIZER_CLASS));
+        return new RecordFormat(key == Object.class ? String.class : key, value);
+    }
+
+    private static Class<?> resultOf(@Nullable Object instance, @Nullable Object setting, @Nullable Object delegate) {
+        var deserializer = instance == null ? setting : instance.getClass();
+        return resultOf(names(deserializer, ErrorHandlingDeserializer.class) ? delegate : deserializer);
+    }
+
+    /// @param deserializer a class or its name
+    static Class<?> resultOf(@Nullable Object deserializer) {
+        if (names(deserializer, ByteArrayDeserializer.class)) {
+            return byte[].class;
+        }
+        return names(deserializer, StringDeserializer.class) ? String.class : Object.class;
+    }
+
+    /// Kafka takes a class or its name as a setting.
+    static boolean names(@Nullable Object setting, Class<?> type) {
+        return type.equals(setting)
+                || type.getName().equals(String.valueOf(setting).strip());
+    }
+
+    public boolean isDecoded() {
+        return value != byte[].class && value != String.class;
+    }
+
+    /// The record in this format, with the same `Headers` object.
+    ///
+    /// @param message its decoded value; needed only if [#isDecoded]
+    public ConsumerRecord<Object, Object> apply(ConsumerRecord<byte[], byte[]> record, @Nullable Object message) {
+        return copy(
+                record,
+                convert(record.key(), key),
+                isDecoded() ? message : convert(record.value(), value),
+                record.headers());
+    }
+
+    private static @Nullable Object convert(byte @Nullable [] bytes, Class<?> type) {
+        return bytes == null || type == byte[].class
+                ? bytes
+                : DefaultConversionService.getSharedInstance().convert(new String(bytes, UTF_8), type);
+    }
+
+    /// A record at the same position, with other content.
+    public static <T> ConsumerRecord<T, T> copy(
+            ConsumerRecord<?, ?> record, @Nullable T key, @Nullable T value, Headers headers) {
+        return new ConsumerRecord<>(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                record.timestamp(),
+                record.timestampType(),
+                record.serializedKeySize(),
+                record.serializedValueSize(),
+                key,
+                value,
+                headers,
+                record.leaderEpoch());
+    }
+}

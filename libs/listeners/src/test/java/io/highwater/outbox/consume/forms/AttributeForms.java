@@ -1,0 +1,330 @@
+package io.highwater.outbox.consume.forms;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.highwater.outbox.Envelope;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.KafkaListenerConfigurer;
+import org.springframework.kafka.annotation.RetryableTopic;
+import org.springframework.kafka.annotation.TopicPartition;
+import org.springframework.kafka.config.ContainerPostProcessor;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistrar;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.ConsumerSeekAware;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.kafka.support.KafkaHeaders;
+import org.springframework.messaging.converter.JacksonJsonMessageConverter;
+import org.springframework.messaging.converter.SmartMessageConverter;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.Payload;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.validation.Validator;
+import org.springframework.validation.annotation.Validated;
+
+/// The attributes of `@KafkaListener`, and the annotations beside it.
+interface AttributeForms {
+    class OfTheContainer extends Form {
+        @KafkaListener(
+                id = "desk",
+                idIsGroup = false,
+                groupId = TOPIC,
+                topics = TOPIC,
+                clientIdPrefix = "desk",
+                concurrency = "2",
+                autoStartup = "true",
+                containerGroup = "desks",
+                info = "front",
+                batch = "true",
+                splitIterables = false,
+                properties = "max.poll.records=1")
+        void on(Visit visit, @Header(KafkaHeaders.LISTENER_INFO) String info) {
+            assertThat(info).isEqualTo("front");
+            handle(visit);
+        }
+    }
+
+    /// Its first visit always fails, so the library must create the dead letter topic, which the pattern also matches.
+    @Row(properties = {"highwater.listener.attempts=1", "spring.kafka.consumer.properties.metadata.max.age.ms=100"})
+    class ByPattern extends Form {
+        @KafkaListener(topicPattern = TOPIC + ".*")
+        void on(Visit visit, Envelope envelope) {
+            assertThat(envelope.offset()).isPositive();
+            write(visit.patient() + (envelope.topic().equals(name) ? "" : " as a dead letter"));
+        }
+
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of();
+        }
+
+        @Override
+        List<String> effectsBeforeBob() {
+            return List.of("ann");
+        }
+
+        @Override
+        void verify() {}
+    }
+
+    class ByPartition extends Form {
+        @KafkaListener(topicPartitions = @TopicPartition(topic = TOPIC, partitions = "0"))
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    @Row(refusal = "set its groupId", properties = "spring.kafka.consumer.group-id=")
+    class WithoutGroup extends Form {
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit) {}
+    }
+
+    @Row(isQuick = true)
+    class ErrorHandlerThatReturns extends Form {
+        @KafkaListener(topics = TOPIC, errorHandler = "#{__listener.errorHandler()}")
+        void on(Visit visit) {
+            handle(visit);
+        }
+
+        public KafkaListenerErrorHandler errorHandler() {
+            return (message, failure) -> {
+                write(((Visit) message.getPayload()).patient() + ": "
+                        + failure.getCause().getMessage());
+                return "told";
+            };
+        }
+
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of("ann: the calendar does not answer");
+        }
+    }
+
+    @EnableTransactionManagement
+    class ErrorHandlerOfTransactional extends ErrorHandlerThatReturns {
+        @Override
+        @Transactional
+        void on(Visit visit) {
+            super.on(visit);
+        }
+    }
+
+    class ErrorHandlerOfFuture extends Form {
+        @KafkaListener(topics = TOPIC, errorHandler = "#{__listener.errorHandler()}")
+        CompletableFuture<Void> on(Visit visit) {
+            write(visit.patient());
+            return isFirstCall()
+                    ? CompletableFuture.failedFuture(new IllegalStateException("too late"))
+                    : CompletableFuture.completedFuture(null);
+        }
+
+        public KafkaListenerErrorHandler errorHandler() {
+            return (message, failure) -> {
+                write("told");
+                notes.add(failure.getCause().getMessage());
+                throw failure;
+            };
+        }
+
+        @Override
+        void verify() {
+            assertThat(notes).containsExactly("too late");
+        }
+    }
+
+    class Validating extends Form implements KafkaListenerConfigurer {
+        @Override
+        public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
+            registrar.setValidator(Validator.forInstanceOf(Visit.class, (visit, errors) -> {
+                if (isFirstCall()) {
+                    errors.reject("closed");
+                }
+            }));
+        }
+
+        @KafkaListener(topics = TOPIC, errorHandler = "#{__listener.errorHandler()}")
+        void on(@Validated @Payload Visit visit) {
+            write(visit.patient());
+        }
+
+        public KafkaListenerErrorHandler errorHandler() {
+            return (message, failure) -> {
+                write("invalid");
+                return "told";
+            };
+        }
+
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of("invalid");
+        }
+    }
+
+    abstract class WithoutAnn extends Form {
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of();
+        }
+    }
+
+    class FilterOfMessages extends WithoutAnn {
+        @Bean
+        static RecordFilterStrategy<String, Visit> notAnn() {
+            return record ->
+                    "key".equals(record.key()) && record.value().patient().equals("ann");
+        }
+
+        @KafkaListener(topics = TOPIC, filter = "notAnn")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    @Row(warning = "gets keys and values as byte[]")
+    class FilterOfObjects extends WithoutAnn {
+        @Bean
+        static RecordFilterStrategy<Object, Object> notAnn() {
+            return record -> new String((byte[]) record.value(), UTF_8).contains("ann");
+        }
+
+        @KafkaListener(topics = TOPIC, filter = "#{@notAnn}")
+        void on(List<Visit> visits) {
+            visits.forEach(this::handle);
+        }
+    }
+
+    /// It fails once itself, and would discard a record that it saw twice.
+    class FilterThatRemembers extends Form {
+        private final AtomicBoolean hasThrown = new AtomicBoolean();
+        private final Set<Long> seen = ConcurrentHashMap.newKeySet();
+
+        public RecordFilterStrategy<byte[], byte[]> filter() {
+            return record -> {
+                assertThat(hasThrown.getAndSet(true)).isTrue();
+                return !seen.add(record.offset());
+            };
+        }
+
+        @KafkaListener(topics = TOPIC, beanRef = "__desk", filter = "#{__desk.filter()}")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    class RepeatedWithOtherFilters extends WithoutAnn {
+        @Bean
+        static RecordFilterStrategy<byte[], byte[]> notAnn() {
+            return record -> new String(record.value(), UTF_8).contains("ann");
+        }
+
+        @KafkaListener(topics = TOPIC, filter = "notAnn")
+        @KafkaListener(topics = TOPIC, groupId = "idle", autoStartup = "false")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    @Row(warning = "does not use its ackMode")
+    class ManualAckMode extends Form {
+        @KafkaListener(topics = TOPIC, ackMode = "MANUAL_IMMEDIATE")
+        void on(Visit visit, Acknowledgment acknowledgment) {
+            handle(visit);
+            acknowledgment.acknowledge();
+        }
+    }
+
+    @Row(warning = "does not use its ackMode")
+    class PostProcessed extends Form {
+        public ContainerPostProcessor<byte[], byte[], AbstractMessageListenerContainer<byte[], byte[]>> processor() {
+            return container -> {
+                container.getContainerProperties().setAckMode(AckMode.MANUAL);
+                container.setRecordInterceptor((record, consumer) -> {
+                    notes.add(new String(record.key(), UTF_8));
+                    return record;
+                });
+            };
+        }
+
+        @KafkaListener(topics = TOPIC, containerPostProcessor = "#{__listener.processor()}")
+        void on(Visit visit) {
+            handle(visit);
+        }
+
+        @Override
+        void verify() {
+            assertThat(notes).containsOnly("key");
+        }
+    }
+
+    @Row(warning = "does not use its contentTypeConverter")
+    class ContentTypeConverter extends Form {
+        @Bean
+        static SmartMessageConverter json() {
+            return new JacksonJsonMessageConverter();
+        }
+
+        @KafkaListener(topics = TOPIC, contentTypeConverter = "json")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    @Row(warning = "does not use enable.auto.commit")
+    class AutoCommit extends Form {
+        @KafkaListener(topics = TOPIC, properties = "enable.auto.commit=true")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    @Row(refusal = "remove value.deserializer")
+    class OwnDeserializer extends Form {
+        @KafkaListener(
+                topics = TOPIC,
+                properties = "value.deserializer=org.apache.kafka.common.serialization.StringDeserializer")
+        void on(Visit visit) {}
+    }
+
+    @Row(refusal = "remove @RetryableTopic")
+    class RetryTopics extends Form {
+        @RetryableTopic(autoCreateTopics = "false")
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit) {}
+    }
+
+    @Row(refusal = "set containerFactory = \"highwaterListenerContainerFactory\"")
+    class FactoryThatCannotDecode extends Form {
+        @KafkaListener(topics = TOPIC, containerFactory = "kafkaListenerContainerFactory")
+        void on(Visit visit) {}
+    }
+
+    class SeekAware extends Form implements ConsumerSeekAware {
+        @Override
+        public void onPartitionsAssigned(
+                Map<org.apache.kafka.common.TopicPartition, Long> assignments, ConsumerSeekCallback callback) {
+            notes.add("assigned " + assignments.size());
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit) {
+            handle(visit);
+        }
+
+        @Override
+        void verify() {
+            assertThat(notes).contains("assigned 1");
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.highwater.outbox.consume.forms;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.consume.ListenersAutoConfiguration;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.testing.TestBroker;
+import io.highwater.testing.TestDatabase;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.util.ClassUtils;
+
+/// Every way to write a `@KafkaListener` that spring-kafka offers, each in an application of its own. Its handler
+/// fails once. Either each message takes effect once, or the start is refused.
+@ExtendWith(OutputCaptureExtension.class)
+class ListenerFormsIT {
+    private static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
+    private static final HikariDataSource DATABASE = new HikariDataSource();
+    private static final JdbcTemplate JDBC = new JdbcTemplate(DATABASE);
+    private static final Admin ADMIN = Admin.create(CLIENT);
+    private static final KafkaProducer<String, String> PRODUCER =
+            new KafkaProducer<>(CLIENT, new StringSerializer(), new StringSerializer());
+
+    private final String name = "visits-" + UUID.randomUUID();
+
+    @BeforeAll
+    static void connect() {
+        TestDatabase.create("forms");
+        DATABASE.setJdbcUrl(TestDatabase.jdbcUrl("forms"));
+        DATABASE.setUsername("forms");
+        DATABASE.setPassword("forms");
+        JDBC.execute("CREATE TABLE form_effect (id serial, form text, effect text)");
+    }
+
+    @AfterAll
+    static void disconnect() {
+        PRODUCER.close();
+        ADMIN.close();
+        DATABASE.close();
+    }
+
+    static Stream<Named<Class<?>>> quickForms() {
+        return forms().filter(form -> rowOf(form.getPayload()).isQuick());
+    }
+
+    static Stream<Named<Class<?>>> otherForms() {
+        return forms().filter(form -> !rowOf(form.getPayload()).isQuick());
+    }
+
+    private static Stream<Named<Class<?>>> forms() {
+        // The profile that compiles the Kotlin forms also names their class.
+        var kotlin = Stream.ofNullable(System.getProperty("kotlin.forms"))
+                .map(name -> ClassUtils.resolveClassName(name, null));
+        return Stream.concat(
+                        Stream.of(ParameterForms.class, ResultForms.class, AttributeForms.class, BeanForms.class),
+                        kotlin)
+                .flatMap(group -> Stream.of(group.getDeclaredClasses()))
+                .filter(form -> !Modifier.isAbstract(form.getModifiers()))
+                .sorted(Comparator.comparing(Class::getName))
+                .map(form -> Named.of(form.getSimpleName(), form));
+    }
+
+    private static Row rowOf(Class<?> form) {
+        return Objects.requireNonNullElseGet(
+                form.getAnnotation(Row.class), () -> AnnotationUtils.synthesizeAnnotation(Row.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("quickForms")
+    void aMessageTakesEffectOnceOrTheStartIsRefused(Class<?> form, CapturedOutput log) throws Exception {
+        var row = rowOf(form);
+        var application = application(form).withPropertyValues(row.properties());
+        if (!row.refusal().isEmpty()) {
+            application.run(
+                    context -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
+                            .isInstanceOf(SetupException.class)
+                            .hasMessageContainingAll(".on(", row.refusal()));
+            return;
+        }
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        sendVisit("ann");
+        application.run(context -> {
+            var listener = context.getBean(Form.class).target();
+            var expected = new ArrayList<>(listener.effectsOfAnn());
+
+            awaitEffects(expected);
+            sendVisit("ann");
+            send("door", "DoorOpened.v1", "{\"door\":7}");
+            sendVisit("bob");
+
+            expected.addAll(listener.effectsBeforeBob());
+            expected.add("bob");
+            awaitEffects(expected);
+            listener.verify();
+        });
+        assertThat(committed()).isEqualTo(4);
+        assertThat(log).contains(row.warning());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("otherForms")
+    void theSameHoldsForAllOtherForms(Class<?> form, CapturedOutput log) throws Exception {
+        aMessageTakesEffectOnceOrTheStartIsRefused(form, log);
+    }
+
+    @Tag("full")
+    @Test
+    void aListIsOneCallAndOnlyItsFailingMessageBecomesADeadLetter() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        for (var patient : List.of("ann", "nobody", "ann", "bob")) {
+            sendVisit(patient);
+        }
+
+        application(ListOfKnownPatients.class)
+                .withPropertyValues("highwater.listener.attempts=1")
+                .run(context -> {
+                    awaitEffects(List.of("ann", "bob"));
+                    assertThat(context.getBean(Form.class).notes)
+                            .containsExactly("ann nobody bob", "ann", "nobody", "bob");
+                });
+
+        var deadLetters = new TopicPartition(name + "-dlt", 0);
+        var end = ADMIN.listOffsets(Map.of(deadLetters, OffsetSpec.latest()));
+        assertThat(end.partitionResult(deadLetters).get().offset()).isOne();
+    }
+
+    static class ListOfKnownPatients extends Form {
+        @KafkaListener(topics = TOPIC)
+        void on(List<Visit> visits) {
+            var patients = visits.stream().map(Visit::patient).toList();
+            notes.add(String.join(" ", patients));
+            patients.forEach(this::write);
+            assertThat(patients).doesNotContain("nobody");
+        }
+    }
+
+    private ApplicationContextRunner application(Class<?> form) {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        PropertyPlaceholderAutoConfiguration.class,
+                        DataSourceTransactionManagerAutoConfiguration.class,
+                        KafkaAutoConfiguration.class,
+                        JdbcOutboxAutoConfiguration.class,
+                        ListenersAutoConfiguration.class))
+                .withBean(DataSource.class, () -> DATABASE, definition -> definition.setDestroyMethodName(""))
+                .withBean(JdbcTemplate.class, () -> JDBC)
+                .withUserConfiguration(form)
+                .withPropertyValues(
+                        "name=" + name,
+                        "highwater.topics.partitions=1",
+                        "spring.kafka.bootstrap-servers=" + TestBroker.bootstrapServers(),
+                        "spring.kafka.consumer.group-id=" + name,
+                        "spring.kafka.consumer.auto-offset-reset=earliest",
+                        "spring.kafka.consumer.fetch-max-wait=20ms",
+                        "spring.kafka.consumer.properties.group.protocol=consumer");
+    }
+
+    private void sendVisit(String patient) throws Exception {
+        send(patient, "Visit.v1", "{\"patient\":\"%s\",\"room\":1}".formatted(patient));
+    }
+
+    private void send(String id, String type, String json) throws Exception {
+        var record = new ProducerRecord<>(name, "key", json);
+        record.headers().add("ce_id", id.getBytes(UTF_8)).add("ce_type", type.getBytes(UTF_8));
+        PRODUCER.send(record).get();
+    }
+
+    private void awaitEffects(List<String> expected) {
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(() -> assertThat(JDBC.queryForList(
+                                "SELECT effect FROM form_effect WHERE form = ? ORDER BY id", String.class, name))
+                        .isEqualTo(expected));
+    }
+
+    /// In the only partition.
+    private long committed() throws Exception {
+        return ADMIN.listConsumerGroupOffsets(name)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(name, 0))
+                .offset();
+    }
+}
