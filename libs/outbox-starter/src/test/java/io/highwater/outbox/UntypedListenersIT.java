@@ -9,9 +9,12 @@ import io.highwater.testing.TestDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AutoClose;
@@ -29,6 +32,7 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.util.Assert;
 
@@ -122,6 +126,24 @@ class UntypedListenersIT {
         @Bean
         static CommonErrorHandler ofAnotherFactory() {
             return new DefaultErrorHandler();
+        }
+
+        /// It would discard a waiting record that was reported as a success.
+        @Bean
+        static RecordInterceptor<Object, Object> withoutRepetitions() {
+            var done = ConcurrentHashMap.<String>newKeySet();
+            return new RecordInterceptor<>() {
+                @Override
+                public ConsumerRecord<Object, Object> intercept(
+                        ConsumerRecord<Object, Object> record, Consumer<Object, Object> consumer) {
+                    return done.contains(record.topic() + record.offset()) ? null : record;
+                }
+
+                @Override
+                public void success(ConsumerRecord<Object, Object> record, Consumer<Object, Object> consumer) {
+                    done.add(record.topic() + record.offset());
+                }
+            };
         }
 
         @KafkaListener(id = "keyed", topics = "keyed", autoStartup = "false")

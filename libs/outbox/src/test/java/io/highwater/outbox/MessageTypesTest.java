@@ -15,7 +15,7 @@ class MessageTypesTest {
         "org.example.visit.booked, org.example.visit.booked",
         "org.example.visit.booked.v2, org.example.visit.booked",
         "org.example.order.voided, org.example.order.voided",
-        "org.example.v2x.sent, org.example.v2x.sent",
+        "OrderPlaced.v2-draft, OrderPlaced",
         "org.example.order.v1.placed, org.example.order.placed"
     })
     void onlyASegmentWithANumberIsAVersion(String type, String name) {

@@ -53,7 +53,6 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -250,11 +249,12 @@ public final class ListenersAutoConfiguration {
             SchemaSettings schema,
             TypedListenerDetector detector,
             ListenerSettings settings,
-            ConfigurableApplicationContext application) {
+            ContainerBeans shared,
+            Environment environment) {
         return new StartCheck(() -> {
             detector.checkOthers();
             if (settings.containerBeans() && factory.hasTypedMethods()) {
-                new UnusedBeansCheck(application.getBeanFactory(), application.getEnvironment()).run(factory);
+                new ContainerBeansCheck(shared, environment).run(factory);
             }
             new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));

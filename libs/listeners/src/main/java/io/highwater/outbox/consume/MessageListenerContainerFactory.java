@@ -11,6 +11,7 @@ import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
+import io.highwater.outbox.consume.internal.endpoint.Deserializers;
 import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
@@ -49,6 +50,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
@@ -63,20 +65,13 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     /// that the cluster has to write and to copy.
     private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
 
-    /// With the starter, the consumer factory is the application's, and may have other settings for its
-    /// untyped listeners.
-    private static final Map<String, String> CONSUMER = Map.of(
-            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class.getName(),
-            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class.getName(),
-            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-
     private static final PreparesBatches UNPREPARED = messages -> {};
 
     private final BatchHandler.Context context;
     private final MeterRegistry meters;
     private final RetryQueues retries;
     private final PositionTracker positions;
-    private int concurrency;
+    private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
     private final Map<MessageListenerContainer, Routes> typed = Collections.synchronizedMap(new LinkedHashMap<>());
     private @Nullable ConfigurableApplicationContext application;
@@ -125,17 +120,9 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         this.errorHandler = errorHandler;
     }
 
-    /// Typed listeners follow it unless `highwater.listener.concurrency` is above 1.
-    @Override
-    public void setConcurrency(Integer concurrency) {
-        super.setConcurrency(concurrency);
-        if (this.concurrency == 1) {
-            this.concurrency = concurrency;
-        }
-    }
-
-    boolean handlesErrorsWith(@Nullable Object bean) {
-        return bean != null && bean.equals(errorHandler);
+    /// Whether a bean is its error handler or its transaction manager.
+    boolean uses(Object bean) {
+        return bean.equals(errorHandler) || bean.equals(getContainerProperties().getKafkaAwareTransactionManager());
     }
 
     /// Whether any typed listener is a `@KafkaListener`, and not a [Receiver].
@@ -313,6 +300,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var properties = container.getContainerProperties();
         properties.setAckMode(AckMode.TIME);
         properties.setAckTime(COMMIT_PERIOD.toMillis());
+        IdleOffsetCommitter.configure(properties, COMMIT_PERIOD);
         properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(container.getGroupId() + "-"));
     }
 
@@ -322,11 +310,8 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setAckMode(AckMode.TIME);
         properties.setAsyncAcks(false);
         properties.setObservationEnabled(false); // Each message is observed, not each batch.
-        var consumer = new Properties();
-        consumer.putAll(properties.getKafkaConsumerProperties());
-        consumer.putAll(CONSUMER);
-        properties.setKafkaConsumerProperties(consumer);
-        IdleOffsetCommitter.commitFor(container, COMMIT_PERIOD, listener);
+        properties.setKafkaConsumerProperties(consumerOverridesOf(properties));
+        IdleOffsetCommitter.commitFor(container, listener);
         listener.lag().register(container, retries, meters);
         typed.put(container, listener.batches().routes());
         if (container.isAutoStartup()) {
@@ -334,5 +319,19 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             waiting.add(container);
         }
         return container;
+    }
+
+    /// With the starter, the consumer factory is the application's, whose settings may be meant for untyped listeners.
+    private Properties consumerOverridesOf(ContainerProperties container) {
+        var overrides = new Properties();
+        overrides.putAll(container.getKafkaConsumerProperties());
+        overrides.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        var settings = Objects.requireNonNull(getConsumerFactory()).getConfigurationProperties();
+        for (var deserializer : Deserializers.values()) {
+            if (!deserializer.mayGiveBytes(settings)) {
+                overrides.putIfAbsent(deserializer.setting(), ByteArrayDeserializer.class.getName());
+            }
+        }
+        return overrides;
     }
 }

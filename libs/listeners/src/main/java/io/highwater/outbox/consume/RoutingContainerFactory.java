@@ -5,11 +5,13 @@ import static org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPo
 import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import java.util.Map;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 
 /// Chooses the factory of a listener that the [TypedListenerDetector] has found. Spring asks for a factory while it
@@ -22,6 +24,8 @@ final class RoutingContainerFactory extends ConcurrentKafkaListenerContainerFact
 
     RoutingContainerFactory(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
+        // It is never used, but an application's post-processor may expect one in every factory.
+        setConsumerFactory(new DefaultKafkaConsumerFactory<>(Map.of()));
     }
 
     @Override

@@ -23,7 +23,6 @@ import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StringUtils;
 
 /// Sends each `@KafkaListener` that takes messages to the [RoutingContainerFactory], unless it names a factory
 /// itself. All other listeners stay with the application's factory.
@@ -122,13 +121,20 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
         }
     }
 
-    /// Those that it may have got; none if an expression chooses it.
+    /// Those that it may have got. None if its own bean chooses the factory, because that bean is not known here.
+    @SuppressWarnings("rawtypes") // A class literal has no type arguments.
     private List<KafkaListenerContainerFactory<?>> factoriesOf(ListenerDeclaration listener) {
-        var named = beans.resolveEmbeddedValue(listener.annotations().getFirst().containerFactory());
-        var names = StringUtils.hasText(named)
-                ? Stream.of(named)
-                : Stream.concat(Stream.of(DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME), factoryNames().stream());
-        return names.filter(beans::containsBean)
+        var annotation = listener.annotations().getFirst();
+        if (annotation.containerFactory().contains(annotation.beanRef())) {
+            return List.of();
+        }
+        return listener.resolve(KafkaListener::containerFactory, KafkaListenerContainerFactory.class, beans)
+                .map(named -> List.<KafkaListenerContainerFactory<?>>of(named.instance()))
+                .orElseGet(this::defaultFactories);
+    }
+
+    private List<KafkaListenerContainerFactory<?>> defaultFactories() {
+        return Stream.concat(Stream.of(DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME), factoryNames().stream())
                 .<KafkaListenerContainerFactory<?>>map(name -> beans.getBean(name, KafkaListenerContainerFactory.class))
                 .toList();
     }

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
@@ -247,9 +249,17 @@ interface AttributeForms {
 
     @Row(warning = "does not use its ackMode")
     class PostProcessed extends Form {
+        private final AtomicBoolean hasThrown = new AtomicBoolean();
+
         public ContainerPostProcessor<byte[], byte[], AbstractMessageListenerContainer<byte[], byte[]>> processor() {
             return container -> {
                 container.getContainerProperties().setAckMode(AckMode.MANUAL);
+                container.setBatchInterceptor((records, consumer) -> {
+                    if (!hasThrown.getAndSet(true)) {
+                        throw new SerializationException("not from a commit");
+                    }
+                    return records;
+                });
                 container.setRecordInterceptor((record, consumer) -> {
                     notes.add(new String(record.key(), UTF_8));
                     return record;
@@ -293,8 +303,30 @@ interface AttributeForms {
     class OwnDeserializer extends Form {
         @KafkaListener(
                 topics = TOPIC,
-                properties = "value.deserializer=org.apache.kafka.common.serialization.StringDeserializer")
+                properties = "value.deserializer=org.springframework.kafka.support.serializer.JacksonJsonDeserializer")
         void on(Visit visit) {}
+    }
+
+    class DeserializerOfBytes extends Form {
+        public static final class Decrypting implements Deserializer<byte[]> {
+            @Override
+            public byte[] deserialize(String topic, byte[] bytes) {
+                return new String(bytes, UTF_8).replace("ann", "Ann").getBytes(UTF_8);
+            }
+        }
+
+        @KafkaListener(
+                topics = TOPIC,
+                properties =
+                        "value.deserializer=io.highwater.outbox.consume.forms.AttributeForms$DeserializerOfBytes$Decrypting")
+        void on(Visit visit) {
+            handle(visit);
+        }
+
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of("Ann");
+        }
     }
 
     @Row(refusal = "remove @RetryableTopic")

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SerializationException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
@@ -35,7 +36,6 @@ import org.springframework.kafka.support.converter.StringJacksonJsonMessageConve
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 import org.springframework.messaging.Message;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 
 /// The beans that Spring Boot gives to its containers.
@@ -154,14 +154,16 @@ interface BeanForms {
         }
     }
 
-    /// spring-kafka drops the records of a poll whose interceptor throws.
+    /// It fails once itself, with an exception that a failed commit also has.
     class InterceptorOfBatches extends Form {
         @Bean
         BatchInterceptor<Object, Object> interceptor() {
             return (records, consumer) -> {
                 var isFirst = notes.isEmpty();
                 records.forEach(record -> notes.add((String) record.key()));
-                Assert.state(!isFirst, "not yet");
+                if (isFirst) {
+                    throw new SerializationException("not yet");
+                }
                 return records;
             };
         }
@@ -244,6 +246,11 @@ interface BeanForms {
 
     @Row(warning = "do not use kafkaListenerContainerFactory")
     class OwnFactory extends Form {
+        @Bean
+        RecordFilterStrategy<Object, Object> ofOtherListeners() {
+            return record -> true;
+        }
+
         @Bean
         ConcurrentKafkaListenerContainerFactory<Object, Object> kafkaListenerContainerFactory(
                 ConsumerFactory<Object, Object> consumers) {

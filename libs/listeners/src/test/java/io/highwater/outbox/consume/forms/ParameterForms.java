@@ -13,8 +13,11 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
+import org.springframework.core.MethodParameter;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.KafkaListenerConfigurer;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistrar;
 import org.springframework.kafka.listener.adapter.ConsumerRecordMetadata;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.kafka.support.KafkaHeaders;
@@ -22,6 +25,7 @@ import org.springframework.kafka.support.ShareAcknowledgment;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
+import org.springframework.messaging.handler.invocation.HandlerMethodArgumentResolver;
 
 /// What a method can take.
 interface ParameterForms {
@@ -83,10 +87,32 @@ interface ParameterForms {
         }
     }
 
+    @Row(refusal = "or a List of one of these")
     class InSet extends Form {
         @KafkaListener(topics = TOPIC)
-        void on(Set<Visit> visits) {
-            visits.forEach(this::handle);
+        void on(Set<Visit> visits) {}
+    }
+
+    class ByArgumentResolver extends Form implements KafkaListenerConfigurer, HandlerMethodArgumentResolver {
+        @Override
+        public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
+            registrar.setCustomMethodArgumentResolvers(this);
+        }
+
+        @Override
+        public boolean supportsParameter(MethodParameter parameter) {
+            return parameter.getParameterType() == Boolean.class;
+        }
+
+        @Override
+        public Object resolveArgument(MethodParameter parameter, Message<?> message) {
+            return message.getHeaders().keySet().containsAll(List.of("ce_id", KafkaHeaders.NATIVE_HEADERS));
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit, Boolean hasHeaders) {
+            assertThat(hasHeaders).isTrue();
+            handle(visit);
         }
     }
 

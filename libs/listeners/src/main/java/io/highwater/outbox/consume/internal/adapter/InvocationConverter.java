@@ -40,8 +40,10 @@ final class InvocationConverter extends MessagingMessageConverter {
             headers.put(KafkaHeaders.DELIVERY_ATTEMPT, attemptOf(record, consumer));
         }
         headers.putAll(super.toMessage(record, acknowledgment, consumer, type).getHeaders());
-        if (isForErrorHandler) {
+        if (isForErrorHandler || !invocation.signature.takesHeaders()) {
             headers.put(KafkaHeaders.NATIVE_HEADERS, record.headers());
+        }
+        if (isForErrorHandler) {
             headers.put(KafkaHeaders.RAW_DATA, record);
         } else if (invocation.signature.takesKeyAsText()) {
             headers.put(KafkaHeaders.RECEIVED_KEY, delivery.envelope().key());

@@ -38,7 +38,7 @@ public final class ListenerHooks {
     private final Context context;
     private final @Nullable RecordFilter filter;
     /// Looked up at the first record, when the application has finished its container.
-    private final SingletonSupplier<Optional<RecordInterception>> interception;
+    private final SingletonSupplier<Optional<Interception>> interception;
 
     /// @param shared empty if `highwater.listener.container-beans` is off
     /// @param filter that of the container factory
@@ -59,8 +59,8 @@ public final class ListenerHooks {
         this.container = container;
         this.context = context;
         this.filter = namedFilter().or(this::sharedFilter).orElse(null);
-        this.interception = SingletonSupplier.of(this::recordInterception);
-        context.shared().ifPresent(this::configureContainer);
+        this.interception = SingletonSupplier.of(this::chooseInterceptor);
+        context.shared().ifPresent(shared -> shared.configure(container));
     }
 
     @SuppressWarnings("rawtypes") // A class literal has no type arguments.
@@ -85,33 +85,31 @@ public final class ListenerHooks {
             return Optional.empty();
         }
         RecordFilterStrategy<?, ?> bean =
-                context.shared().map(it -> it.filters().getIfUnique()).orElse(null);
+                context.shared().flatMap(ContainerBeans::filter).orElse(null);
         return Optional.<RecordFilterStrategy<?, ?>>ofNullable(context.filter() == null ? bean : context.filter())
                 .map(it -> new RecordFilter(untyped(it), viewFor(it, RecordFilterStrategy.class, bean), true));
     }
 
-    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
-    private Optional<RecordInterception> recordInterception() {
-        if (listener.any(ListenerMethod::takesList)) {
-            return Optional.empty();
-        }
-        return context.shared().map(shared -> {
-            var bean = shared.recordInterceptors().getIfUnique();
-            var own = container.getRecordInterceptor();
-            var chosen = own == null ? bean : (RecordInterceptor<Object, Object>) (Object) own;
-            return chosen == null
-                    ? null
-                    : new RecordInterception(chosen, viewFor(chosen, RecordInterceptor.class, bean));
-        });
+    /// As in spring-kafka, a listener has the kind of interceptor that fits what it takes.
+    private Optional<Interception> chooseInterceptor() {
+        return context.shared()
+                .flatMap(shared ->
+                        listener.any(ListenerMethod::takesList) ? batchInterceptor(shared) : recordInterceptor(shared));
     }
 
-    private void configureContainer(ContainerBeans shared) {
-        shared.configure(container);
-        if (listener.any(ListenerMethod::takesList) && container.getBatchInterceptor() == null) {
-            shared.batchInterceptors()
-                    .ifUnique(bean ->
-                            container.setBatchInterceptor(new BatchInterception(bean, viewIn(shared.format()))));
-        }
+    /// The container calls one of its own itself.
+    private Optional<Interception> batchInterceptor(ContainerBeans shared) {
+        return shared.batchInterceptor()
+                .filter(bean -> container.getBatchInterceptor() == null)
+                .map(bean -> Interception.ofBatches(bean, viewIn(shared.format())));
+    }
+
+    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
+    private Optional<Interception> recordInterceptor(ContainerBeans shared) {
+        var bean = shared.recordInterceptor();
+        return Optional.ofNullable((RecordInterceptor<Object, Object>) (Object) container.getRecordInterceptor())
+                .or(() -> bean)
+                .map(it -> Interception.ofRecords(it, viewFor(it, RecordInterceptor.class, bean.orElse(null))));
     }
 
     /// @param bean the application's of this kind, which gets records as it does from untyped listeners
@@ -138,14 +136,17 @@ public final class ListenerHooks {
     }
 
     /// Also discards the listener's own dead letters. Each would otherwise fail again, and make another one.
-    List<ConsumerRecord<byte[], byte[]>> filter(List<ConsumerRecord<byte[], byte[]>> records) {
+    ///
+    /// @param records what the interceptor has made of the fetched ones
+    List<ConsumerRecord<byte[], byte[]>> filter(
+            List<ConsumerRecord<byte[], byte[]>> fetched, List<ConsumerRecord<byte[], byte[]>> records) {
         var pattern = container.getContainerProperties().getTopicPattern();
         var wanted = pattern == null
                 ? records
                 : records.stream()
                         .filter(record -> !isDeadLetterOf(pattern, record.topic()))
                         .toList();
-        return filter == null ? wanted : filter.apply(wanted);
+        return filter == null ? wanted : filter.apply(fetched, wanted);
     }
 
     private static boolean isDeadLetterOf(Pattern pattern, String topic) {
@@ -154,7 +155,7 @@ public final class ListenerHooks {
                         .matches();
     }
 
-    Optional<RecordInterception> interception() {
+    Optional<Interception> interception() {
         return interception.obtain();
     }
 

@@ -39,15 +39,13 @@ record MethodInvoker(
     }
 
     @Override
-    public List<ConsumerRecord<byte[], byte[]>> filter(List<ConsumerRecord<byte[], byte[]>> records) {
-        return listener.hooks().filter(records);
-    }
-
-    @Override
-    public void intercept(ConsumerRecord<byte[], byte[]> record, Consumer<ConsumerRecord<byte[], byte[]>> handling) {
-        listener.hooks()
-                .interception()
-                .ifPresentOrElse(it -> it.around(record, consumer, handling), () -> handling.accept(record));
+    public void intercept(
+            List<ConsumerRecord<byte[], byte[]>> records, Consumer<List<ConsumerRecord<byte[], byte[]>>> handling) {
+        var hooks = listener.hooks();
+        Consumer<List<ConsumerRecord<byte[], byte[]>>> filtered =
+                intercepted -> handling.accept(hooks.filter(records, intercepted));
+        hooks.interception()
+                .ifPresentOrElse(it -> it.around(records, consumer, filtered), () -> filtered.accept(records));
     }
 
     /// A deadlock or a lost connection is not the message's fault, and an error handler would discard it for good.

@@ -3,12 +3,14 @@ package io.highwater.outbox.consume.internal.adapter;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 
 /// Applies a `RecordFilterStrategy` before the transaction. It asks once about each fetched record, because a filter
@@ -29,32 +31,40 @@ final class RecordFilter {
     }
 
     /// Returns the records that are not discarded.
-    List<ConsumerRecord<byte[], byte[]>> apply(List<ConsumerRecord<byte[], byte[]>> records) {
-        ask(records.stream().filter(record -> !passes.containsKey(record)).toList());
-        return records.stream()
-                .filter(record -> passes.getOrDefault(record, true))
+    ///
+    /// @param fetched     as the consumer has got them, which stay the same objects for all attempts
+    /// @param intercepted some of them, perhaps as copies
+    List<ConsumerRecord<byte[], byte[]>> apply(
+            List<ConsumerRecord<byte[], byte[]>> fetched, List<ConsumerRecord<byte[], byte[]>> intercepted) {
+        var originals = fetched.stream().collect(Collectors.toMap(RecordFailure::position, Function.identity()));
+        Function<ConsumerRecord<?, ?>, @Nullable Boolean> verdict =
+                record -> passes.get(originals.get(RecordFailure.position(record)));
+        ask(intercepted.stream().filter(record -> verdict.apply(record) == null).toList())
+                .forEach((position, isKept) -> passes.put(originals.get(position), isKept));
+        return intercepted.stream()
+                .filter(record -> !Boolean.FALSE.equals(verdict.apply(record)))
                 .toList();
     }
 
-    private void ask(List<ConsumerRecord<byte[], byte[]>> records) {
-        var shown = new LinkedHashMap<ConsumerRecord<?, ?>, ConsumerRecord<Object, Object>>();
-        records.forEach(record -> view.show(record).ifPresent(it -> shown.put(record, it)));
-        if (shown.isEmpty()) {
-            return;
-        }
+    /// Whether they pass, by position. Those that it cannot judge are missing.
+    private Map<String, Boolean> ask(List<ConsumerRecord<byte[], byte[]>> records) {
+        var verdicts = new HashMap<String, Boolean>();
+        var shown = view.show(records);
         try {
-            var kept = strategy.filterBatch(new ArrayList<>(shown.values())).stream()
-                    .map(RecordFailure::position)
-                    .collect(Collectors.toSet());
-            shown.keySet().forEach(record -> passes.put(record, kept.contains(RecordFailure.position(record))));
+            if (!shown.isEmpty()) {
+                var kept = strategy.filterBatch(new ArrayList<>(shown.values()));
+                shown.keySet().forEach(position -> verdicts.put(position, false));
+                kept.forEach(record -> verdicts.replace(RecordFailure.position(record), true));
+            }
         } catch (ClassCastException e) {
             if (!isShared) {
                 throw e;
             }
             view.warnOfOtherClasses(strategy, e);
             if (records.size() > 1) {
-                records.forEach(record -> ask(List.of(record)));
+                records.forEach(record -> verdicts.putAll(ask(List.of(record))));
             }
         }
+        return verdicts;
     }
 }

@@ -7,7 +7,10 @@ import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
+import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.Assert;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Shows the records of a listener to a filter or an interceptor, in the format that it expects.
@@ -44,8 +48,15 @@ final class RecordView {
         this.json = json;
     }
 
-    /// Empty if the format needs a message that the record does not have. The listener then decides alone.
-    Optional<ConsumerRecord<Object, Object>> show(ConsumerRecord<byte[], byte[]> record) {
+    /// By their positions. A record is left out if the format needs a message that it does not have, and the listener
+    /// then decides about it alone.
+    Map<String, ConsumerRecord<Object, Object>> show(List<ConsumerRecord<byte[], byte[]>> records) {
+        var shown = new LinkedHashMap<String, ConsumerRecord<Object, Object>>();
+        records.forEach(record -> show(record).ifPresent(it -> shown.put(RecordFailure.position(record), it)));
+        return shown;
+    }
+
+    private Optional<ConsumerRecord<Object, Object>> show(ConsumerRecord<byte[], byte[]> record) {
         if (!format.isDecoded()) {
             return Optional.of(format.apply(record, null));
         }
@@ -60,11 +71,34 @@ final class RecordView {
         }
     }
 
-    /// The record with the changes of an interceptor.
+    /// The records with the changes of an interceptor, and without those that it has skipped.
     ///
     /// @param shown    what the interceptor has got
     /// @param returned what it has made of that
-    ConsumerRecord<byte[], byte[]> restore(
+    /// @throws IllegalStateException if it has made up a position, which would otherwise pass for a skipped record
+    List<ConsumerRecord<byte[], byte[]>> restore(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            Map<String, ConsumerRecord<Object, Object>> shown,
+            ConsumerRecords<?, ?> returned) {
+        var changed = new HashMap<String, ConsumerRecord<?, ?>>();
+        returned.forEach(record -> changed.put(RecordFailure.position(record), record));
+        Assert.state(
+                shown.keySet().containsAll(changed.keySet()),
+                "An interceptor must keep the topic, partition and offset of a record");
+        var kept = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        for (var record : records) {
+            var before = shown.get(RecordFailure.position(record));
+            var after = changed.get(RecordFailure.position(record));
+            if (before == null) {
+                kept.add(record);
+            } else if (after != null) {
+                kept.add(restore(record, before, after));
+            }
+        }
+        return kept;
+    }
+
+    private ConsumerRecord<byte[], byte[]> restore(
             ConsumerRecord<byte[], byte[]> record, ConsumerRecord<?, ?> shown, ConsumerRecord<?, ?> returned) {
         if (returned.equals(shown)) {
             return record;

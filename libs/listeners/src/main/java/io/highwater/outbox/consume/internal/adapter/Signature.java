@@ -10,6 +10,7 @@ import org.springframework.kafka.support.Acknowledgment;
 record Signature(
         ListenerMethod method,
         RecordFormat format,
+        boolean takesHeaders,
         boolean needsHeaders,
         boolean takesKeyAsText,
         boolean takesAcknowledgment) {
@@ -22,7 +23,8 @@ record Signature(
         return new Signature(
                 method,
                 method.recordFormat().orElse(byDefault),
-                method.takesHeaders() || method.replies(),
+                method.takesHeaders(),
+                method.takesHeaders() || method.replies() || method.mayUseArgumentResolver(),
                 method.takesHeaders() && !method.takesKeyAsBytes(),
                 method.takes(Acknowledgment.class));
     }

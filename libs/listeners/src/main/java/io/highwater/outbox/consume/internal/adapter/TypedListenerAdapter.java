@@ -111,10 +111,13 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
+    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs. A filter that is still
+    /// part of the adapter runs in the transaction, and must not be asked again because of another record.
     boolean sharesTransactions() {
         return takesLists
-                || (!hasEffectsOutsideTransaction && hooks.interception().isEmpty());
+                || (!hasEffectsOutsideTransaction
+                        && hooks.interception().isEmpty()
+                        && !(delegate instanceof DelegatingMessageListener));
     }
 
     /// @param deliveries     one, unless the method takes lists

@@ -81,9 +81,8 @@ public final class BatchHandler {
             handleOneByOne(records, invoker);
             return;
         }
-        var first = records.getFirst();
         try {
-            attempt(first, () -> execute(first, decode(first, invoker.filter(records)), invoker));
+            handleTogether(records, invoker);
         } catch (RecordFailure.Defect e) {
             handleOneByOne(records, invoker);
         }
@@ -102,7 +101,7 @@ public final class BatchHandler {
                 continue;
             }
             try {
-                attempt(record, () -> invoker.intercept(record, it -> handleAlone(record, it, invoker)));
+                handleTogether(List.of(record), invoker);
                 results.put(record, Result.DONE);
             } catch (RecordFailure.Outage e) {
                 if (defects.isEmpty()) {
@@ -133,29 +132,34 @@ public final class BatchHandler {
         return true;
     }
 
-    /// @param record      as it was fetched, which a failure names and a dead letter keeps
-    /// @param intercepted as it is to be handled
-    private void handleAlone(
-            ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> intercepted, Invoker invoker) {
-        var deliveries = decode(record, invoker.filter(List.of(intercepted)));
+    /// A failure names the first record as it was fetched, whatever an interceptor has made of it.
+    private void handleTogether(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
+        var first = records.getFirst();
+        try {
+            invoker.intercept(records, intercepted -> {
+                var deliveries = decode(first, intercepted);
+                if (records.size() == 1) {
+                    executeWithErrorHandler(first, deliveries, invoker);
+                } else {
+                    execute(first, deliveries, invoker);
+                }
+            });
+        } catch (RecordFailure e) {
+            throw e;
+        } catch (RuntimeException e) { // A filter or an interceptor can fail for the same reasons as a handler.
+            throw failureOf(first, e, context.probe().explains(group, e));
+        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
+            throw new RecordFailure.Defect(first, e);
+        }
+    }
+
+    private void executeWithErrorHandler(
+            ConsumerRecord<byte[], byte[]> record, List<Delivery> deliveries, Invoker invoker) {
         try {
             execute(record, deliveries, invoker);
         } catch (RecordFailure.Defect | RecordFailure.OutageElsewhere e) {
             var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()));
             execute(record, deliveries, errorHandler.orElseThrow(() -> e));
-        }
-    }
-
-    /// A filter or an interceptor can fail for the same reasons as a handler.
-    private void attempt(ConsumerRecord<byte[], byte[]> first, Runnable work) {
-        try {
-            work.run();
-        } catch (RecordFailure e) {
-            throw e;
-        } catch (RuntimeException e) {
-            throw failureOf(first, e, context.probe().explains(group, e));
-        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
-            throw new RecordFailure.Defect(first, e);
         }
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.kafka.event.ListenerContainerIdleEvent;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
 
 /// Commits the positions of a consumer that has nothing to do. A container commits the offset after the last record,
 /// and the marker of its transaction lies behind that: every tool would show a lag for ever. Spring's `fixTxOffsets`
@@ -31,13 +32,16 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
         this.application = application;
     }
 
+    /// Makes the container publish its idle events soon.
+    ///
     /// @param commitPeriod the container's own commits must be over when it is idle, or they would go back
-    /// @param batches is also told of an idle consumer
-    public static void commitFor(
-            ConcurrentMessageListenerContainer<?, ?> container, Duration commitPeriod, BatchListener batches) {
-        var properties = container.getContainerProperties();
+    public static void configure(ContainerProperties properties, Duration commitPeriod) {
         properties.setPollTimeout(commitPeriod.toMillis());
         properties.setIdleEventInterval(commitPeriod.multipliedBy(2).toMillis());
+    }
+
+    /// @param batches is also told of an idle consumer
+    public static void commitFor(ConcurrentMessageListenerContainer<?, ?> container, BatchListener batches) {
         container.setApplicationEventPublisher(
                 new IdleOffsetCommitter(container.getApplicationEventPublisher(), batches));
     }

@@ -23,14 +23,12 @@ public interface Invoker {
         return true;
     }
 
-    /// Runs before the transaction, and returns the records that are to be handled.
-    default List<ConsumerRecord<byte[], byte[]>> filter(List<ConsumerRecord<byte[], byte[]>> records) {
-        return records;
-    }
-
-    /// Runs around the filter and the transaction of a single record.
-    default void intercept(ConsumerRecord<byte[], byte[]> record, Consumer<ConsumerRecord<byte[], byte[]>> handling) {
-        handling.accept(record);
+    /// Runs around the transaction.
+    ///
+    /// @param handling takes the records that are to be handled, perhaps with another content
+    default void intercept(
+            List<ConsumerRecord<byte[], byte[]>> records, Consumer<List<ConsumerRecord<byte[], byte[]>>> handling) {
+        handling.accept(records);
     }
 
     /// What gets a single record in a new transaction, after this failure has rolled back the handler's.

@@ -1,9 +1,12 @@
 package io.highwater.outbox.consume.internal.endpoint;
 
+import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
@@ -14,8 +17,9 @@ import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 
-/// The beans that Spring Boot gives to every listener container. They are looked up late, because the class that
-/// defines one often has a listener too.
+/// The beans that Spring Boot gives to the containers of its default factory. They are looked up
+/// late, because the class
+/// that defines one often has a listener too.
 public record ContainerBeans(
         ObjectProvider<RecordFilterStrategy<Object, Object>> filters,
         ObjectProvider<RecordInterceptor<Object, Object>> recordInterceptors,
@@ -24,7 +28,33 @@ public record ContainerBeans(
         ObjectProvider<KafkaListenerObservationConvention> conventions,
         ObjectProvider<Function<MessageListenerContainer, String>> threadNames,
         ObjectProvider<ConsumerFactory<?, ?>> consumerFactories,
-        KafkaProperties properties) {
+        KafkaProperties properties,
+        ConfigurableListableBeanFactory beans) {
+
+    /// Whether the application has replaced the default factory. It then decides itself which listener gets which bean.
+    public boolean hasOwnFactory() {
+        var name = KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
+        // With the starter, the name is only an alias.
+        return beans.containsBeanDefinition(name)
+                && !String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+                        .startsWith(KafkaProperties.class.getPackageName());
+    }
+
+    public Optional<RecordFilterStrategy<Object, Object>> filter() {
+        return shared(filters);
+    }
+
+    public Optional<RecordInterceptor<Object, Object>> recordInterceptor() {
+        return shared(recordInterceptors);
+    }
+
+    public Optional<BatchInterceptor<Object, Object>> batchInterceptor() {
+        return shared(batchInterceptors);
+    }
+
+    public Optional<ConsumerAwareRebalanceListener> rebalanceListener() {
+        return shared(rebalanceListeners);
+    }
 
     /// The records that these beans were written for.
     public RecordFormat format() {
@@ -36,14 +66,18 @@ public record ContainerBeans(
     public void configure(AbstractMessageListenerContainer<?, ?> container) {
         var settings = container.getContainerProperties();
         if (settings.getConsumerRebalanceListener() == null) {
-            rebalanceListeners.ifUnique(settings::setConsumerRebalanceListener);
+            rebalanceListener().ifPresent(settings::setConsumerRebalanceListener);
         }
         if (settings.getObservationConvention() == null) {
-            conventions.ifUnique(settings::setObservationConvention);
+            shared(conventions).ifPresent(settings::setObservationConvention);
         }
         if (Boolean.TRUE.equals(properties.getListener().getChangeConsumerThreadName())) {
             container.setChangeConsumerThreadName(true);
-            threadNames.ifUnique(container::setThreadNameSupplier);
+            shared(threadNames).ifPresent(container::setThreadNameSupplier);
         }
+    }
+
+    private <T> Optional<T> shared(ObjectProvider<T> kind) {
+        return hasOwnFactory() ? Optional.empty() : Optional.ofNullable(kind.getIfUnique());
     }
 }

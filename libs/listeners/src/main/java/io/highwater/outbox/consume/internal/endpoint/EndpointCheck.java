@@ -3,7 +3,6 @@ package io.highwater.outbox.consume.internal.endpoint;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -67,7 +66,10 @@ public record EndpointCheck(
                     "would never be called, because a @KafkaHandler is chosen by the class of its payload: take %s itself"
                             .formatted(method.messageClasses().getFirst().getSimpleName()));
         }
-        if (!method.mentionsMessages() && !method.isDefault()) {
+        if (method.confusesHeaderWithPayload()) {
+            warn(method, "gets the payload in place of a @Header, as in spring-kafka. Take an Envelope or @Headers");
+        }
+        if (!method.mentionsMessages() && !listener.any(ListenerMethod::isDefault)) {
             warn(method, "takes no class with @MessageType, so no type is routed to it. For all others, set isDefault");
         }
     }
@@ -104,11 +106,10 @@ public record EndpointCheck(
     private static boolean canSend(KafkaTemplate<?, ?> template, ListenerMethod method) {
         var result = new PayloadParameter(ResolvableType.forMethodReturnType(method.method()));
         var producers = template.getProducerFactory();
+        var serializer = producers.getConfigurationProperties().get(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG);
         var takesOnlyBytes = template.getMessageConverter().getClass() == MessagingMessageConverter.class
                 && producers.getValueSerializer() == null
-                && RecordFormat.names(
-                        producers.getConfigurationProperties().get(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG),
-                        ByteArraySerializer.class);
+                && Deserializers.classOf(serializer) == ByteArraySerializer.class;
         return !takesOnlyBytes || !(result.mentionsMessages() || result.payloadClass() == String.class);
     }
 
@@ -130,10 +131,11 @@ public record EndpointCheck(
 
     private void checkConsumerProperties() {
         var properties = Objects.requireNonNullElseGet(endpoint.getConsumerProperties(), Properties::new);
-        for (var name :
-                List.of(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG)) {
-            if (properties.containsKey(name) && RecordFormat.resultOf(properties.get(name)) != byte[].class) {
-                throw refusal(listener, "decodes its records itself: remove %s from its properties".formatted(name));
+        for (var deserializer : Deserializers.values()) {
+            if (!deserializer.mayGiveBytes(properties)) {
+                throw refusal(
+                        listener,
+                        "decodes its records itself: remove %s from its properties".formatted(deserializer.setting()));
             }
         }
         if (Boolean.parseBoolean(properties

@@ -109,11 +109,15 @@ public final class ListenerMethod {
         return messageParameters().anyMatch(PayloadParameter::isList);
     }
 
-    /// Empty unless it takes whole records.
+    /// Empty unless it takes whole records. Beside a plain message, a key of another class than `String` stays bytes:
+    /// 1.0.0 ran such a method, whose keys need not be text.
     public Optional<RecordFormat> recordFormat() {
         return payloads.stream()
                 .flatMap(parameter -> parameter.recordFormat().stream())
-                .findFirst();
+                .findFirst()
+                .map(format -> takesPlainMessage() && format.key() != String.class
+                        ? new RecordFormat(byte[].class, format.value())
+                        : format);
     }
 
     public boolean takes(Class<?> type) {
@@ -124,6 +128,23 @@ public final class ListenerMethod {
         return parameters.stream().anyMatch(ListenerMethod::isHeader)
                 || Stream.of(Message.class, MessageHeaders.class, MessageHeaderAccessor.class)
                         .anyMatch(this::takes);
+    }
+
+    /// Whether it has a parameter that neither spring-kafka nor the library knows.
+    public boolean mayUseArgumentResolver() {
+        return payloads.stream()
+                        .filter(parameter -> parameter.recordFormat().isEmpty())
+                        .count()
+                > 1;
+    }
+
+    /// Spring gives the payload of a default handler to every parameter of its class.
+    boolean confusesHeaderWithPayload() {
+        return isDefault()
+                && !mentionsMessages()
+                && parameters.stream()
+                        .anyMatch(parameter -> parameter.hasParameterAnnotation(Header.class)
+                                && parameter.getParameterType().isAssignableFrom(payloadClass()));
     }
 
     public boolean takesKeyAsBytes() {
@@ -149,7 +170,7 @@ public final class ListenerMethod {
     /// Whether Spring would run it on another thread, with no result to wait for.
     public boolean isFireAndForgetOn(Object bean) {
         return method.getReturnType() == void.class
-                && has(Async.class)
+                && (has(Async.class) || AnnotatedElementUtils.hasAnnotation(beanType, Async.class))
                 && bean instanceof Advised proxy
                 && Stream.of(proxy.getAdvisors()).anyMatch(AsyncAnnotationAdvisor.class::isInstance);
     }
@@ -160,10 +181,11 @@ public final class ListenerMethod {
                 && (has(SendTo.class) || KafkaUtils.returnTypeMessageOrCollectionOf(method));
     }
 
-    /// Whether the method or the class of its bean has the annotation.
+    /// Whether the method has the annotation, or the class of a `@KafkaHandler`.
     public boolean has(Class<? extends Annotation> annotation) {
         return AnnotatedElementUtils.hasAnnotation(implementation(), annotation)
-                || AnnotatedElementUtils.hasAnnotation(beanType, annotation);
+                || (AnnotatedElementUtils.hasAnnotation(implementation(), KafkaHandler.class)
+                        && AnnotatedElementUtils.hasAnnotation(beanType, annotation));
     }
 
     /// For a JDK proxy, an endpoint has the method of the interface.

@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume.internal.endpoint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,12 +32,15 @@ record PayloadParameter(ResolvableType type) {
     }
 
     /// Whether spring-kafka can fill it with messages. It knows wrapped elements only in a `List` and in
-    /// `ConsumerRecords`.
+    /// `ConsumerRecords`. A `Set` would merge messages whose payloads are equal.
     boolean isSupported() {
-        var takesWrappers = !isList() || type.toClass() == List.class || is(type, ConsumerRecords.class);
-        return MessageClasses.standsForMessages(
-                        takesWrappers ? payloadClass() : element().toClass())
-                && !(isList() && is(element(), Optional.class));
+        if (!isList()) {
+            return MessageClasses.standsForMessages(payloadClass());
+        }
+        if (type.toClass() == List.class || is(type, ConsumerRecords.class)) {
+            return MessageClasses.standsForMessages(payloadClass()) && !is(element(), Optional.class);
+        }
+        return isMessage(element()) && (type.isArray() || type.toClass().isAssignableFrom(ArrayList.class));
     }
 
     Class<?> payloadClass() {

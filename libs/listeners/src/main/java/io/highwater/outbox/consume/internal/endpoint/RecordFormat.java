@@ -2,16 +2,12 @@ package io.highwater.outbox.consume.internal.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.kafka.core.ConsumerFactory;
-import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 
 /// The classes of key and value that the application's code expects in a record. A typed listener's consumer reads
 /// bytes, so that a dead letter keeps them.
@@ -36,35 +32,8 @@ public record RecordFormat(Class<?> key, Class<?> value) {
     /// What the untyped listeners of these consumers get. The decoded message stands in for the result of any
     /// deserializer other than those of text and bytes.
     public static RecordFormat deserializedBy(ConsumerFactory<?, ?> consumers) {
-        var settings = consumers.getConfigurationProperties();
-        var key = resultOf(
-                consumers.getKeyDeserializer(),
-                settings.get(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG),
-                settings.get(ErrorHandlingDeserializer.KEY_DESERIALIZER_CLASS));
-        var value = resultOf(
-                consumers.getValueDeserializer(),
-                settings.get(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG),
-                settings.get(ErrorHandlingDeserializer.VALUE_DESERIALIZER_CLASS));
-        return new RecordFormat(key == Object.class ? String.class : key, value);
-    }
-
-    private static Class<?> resultOf(@Nullable Object instance, @Nullable Object setting, @Nullable Object delegate) {
-        var deserializer = instance == null ? setting : instance.getClass();
-        return resultOf(names(deserializer, ErrorHandlingDeserializer.class) ? delegate : deserializer);
-    }
-
-    /// @param deserializer a class or its name
-    static Class<?> resultOf(@Nullable Object deserializer) {
-        if (names(deserializer, ByteArrayDeserializer.class)) {
-            return byte[].class;
-        }
-        return names(deserializer, StringDeserializer.class) ? String.class : Object.class;
-    }
-
-    /// Kafka takes a class or its name as a setting.
-    static boolean names(@Nullable Object setting, Class<?> type) {
-        return type.equals(setting)
-                || type.getName().equals(String.valueOf(setting).strip());
+        var key = Deserializers.KEY.resultIn(consumers);
+        return new RecordFormat(key == Object.class ? String.class : key, Deserializers.VALUE.resultIn(consumers));
     }
 
     public boolean isDecoded() {

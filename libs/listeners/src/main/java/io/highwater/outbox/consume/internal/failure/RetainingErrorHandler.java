@@ -75,7 +75,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             Consumer<?, ?> consumer,
             MessageListenerContainer container,
             Runnable invokeListener) {
-        if (isFromCommit(thrown)) {
+        if (isFromCommit(thrown, batch, consumer)) {
             return ConsumerRecords.empty();
         }
         if (consumer instanceof RetryQueue.Owner owner
@@ -101,31 +101,25 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             Consumer<?, ?> consumer,
             MessageListenerContainer container,
             Runnable invokeListener) {
-        if (!isFromCommit(thrown)) {
+        if (!isFromCommit(thrown, batch, consumer)) {
             super.handleBatch(thrown, batch, consumer, container, invokeListener);
         }
     }
 
     /// After a rebalance the container commits between a poll and the listener. If that is broken off, it drops the
     /// polled records, and the position is beyond them. Other commits fail alike, and then records are read twice.
-    /// The container also drops its records when an interceptor throws.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
-        var rewinds = thrown instanceof TimeoutException || thrown instanceof WakeupException;
         if (consumer instanceof RetryQueue.Owner owner) {
-            if (rewinds) {
-                owner.retryQueue().redeliver();
-            } else {
-                owner.retryQueue().redeliverAll();
-            }
+            owner.retryQueue().redeliver();
         }
         if (thrown instanceof TypedConsumerFactory.MembershipEndedException) {
             // Health then shows it, and Listeners starts it again.
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
-        var rewound = !rewinds;
+        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);
         }
@@ -140,9 +134,12 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     }
 
     /// What a listener throws arrives wrapped. So this batch has taken effect, and only its offsets are to be committed
-    /// again. Spring would deliver it once more, and in the end make dead letters of all its records.
-    private static boolean isFromCommit(Exception thrown) {
-        return thrown instanceof KafkaException;
+    /// again. Spring would deliver it once more, and in the end make dead letters of all its records. What the
+    /// container's `BatchInterceptor` throws is not wrapped either, but then the queue still has the batch.
+    private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
+        return thrown instanceof KafkaException
+                && !(consumer instanceof RetryQueue.Owner owner
+                        && owner.retryQueue().hasDelivered(batch.partitions()));
     }
 
     /// Returns false while the broker does not answer, or if partitions were lost meanwhile.

@@ -80,22 +80,20 @@ public final class RetryQueue {
         return true;
     }
 
-    /// As [#hold], if an earlier record of its key waits.
+    /// As [#hold], if an earlier record of its key waits. After a failed commit, the container brings a record again
+    /// that waits already.
     synchronized boolean holdIfKeyWaits(ConsumerRecord<?, ?> record) {
         var queue = partitions.get(RecordKey.partitionOf(record));
         if (queue == null) {
             return false;
         }
         queue.completeBefore(record.offset());
-        return queue.isBehindOther(record) && hold(record);
+        return queue.isBehindOther(record) && (hold(record) || find(record).isPresent());
     }
 
-    /// As [#redeliver], for a container that will not fetch its dropped records again.
-    public synchronized void redeliverAll() {
-        partitions.entrySet().stream()
-                .filter(each -> each.getValue().hasDelivered())
-                .forEach(each -> reordered.add(each.getKey()));
-        redeliver();
+    /// Whether the listener has not finished what was delivered of these partitions.
+    public synchronized boolean hasDelivered(Collection<TopicPartition> delivered) {
+        return queuesOf(delivered).anyMatch(PartitionQueue::hasDelivered);
     }
 
     /// For a container that has dropped its batch: a retry must not count as finished, or its key would go on.

@@ -1,0 +1,117 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.highwater.outbox.consume.internal.failure.RecordFailure;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.kafka.listener.BatchInterceptor;
+import org.springframework.kafka.listener.ListenerExecutionFailedException;
+import org.springframework.kafka.listener.RecordInterceptor;
+
+/// Runs an interceptor around a transaction, as a container does around a `@Transactional` method. The container
+/// itself would show it bytes, and would take its exception for a failure of the whole poll.
+///
+/// @param source the application's interceptor, for the log
+record Interception(Object source, BatchInterceptor<Object, Object> interceptor, RecordView view) {
+    private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
+
+    static Interception ofBatches(BatchInterceptor<Object, Object> interceptor, RecordView view) {
+        return new Interception(interceptor, interceptor, view);
+    }
+
+    /// Must be given one record at a time.
+    static Interception ofRecords(RecordInterceptor<Object, Object> interceptor, RecordView view) {
+        return new Interception(interceptor, new BatchesOfOne(interceptor), view);
+    }
+
+    /// @param handling gets the records as the interceptor has left them
+    void around(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            Consumer<Object, Object> consumer,
+            java.util.function.Consumer<List<ConsumerRecord<byte[], byte[]>>> handling) {
+        var shown = view.show(records);
+        if (shown.isEmpty()) {
+            handling.accept(records);
+            return;
+        }
+        var batch = RecordView.batchOf(List.copyOf(shown.values()));
+        try {
+            var returned = intercept(batch, consumer);
+            handling.accept(view.restore(records, shown, returned));
+            report(() -> interceptor.success(returned.isEmpty() ? batch : returned, consumer));
+        } catch (RuntimeException | Error e) {
+            var cause = e instanceof RecordFailure ? e.getCause() : e;
+            var failure = cause instanceof Exception exception
+                    ? exception
+                    : new ListenerExecutionFailedException("The listener failed", cause);
+            report(() -> interceptor.failure(batch, failure, consumer));
+            throw e;
+        }
+    }
+
+    private ConsumerRecords<Object, Object> intercept(
+            ConsumerRecords<Object, Object> batch, Consumer<Object, Object> consumer) {
+        try {
+            return Objects.requireNonNullElseGet(interceptor.intercept(batch, consumer), ConsumerRecords::empty);
+        } catch (ClassCastException e) {
+            view.warnOfOtherClasses(source, e);
+            return batch;
+        }
+    }
+
+    /// A callback that fails must not change what becomes of the records.
+    void report(Runnable callback) {
+        try {
+            callback.run();
+        } catch (ClassCastException e) {
+            view.warnOfOtherClasses(source, e);
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "a callback of the interceptor {} failed", source.getClass().getName(), e);
+        }
+    }
+
+    private record BatchesOfOne(RecordInterceptor<Object, Object> delegate)
+            implements BatchInterceptor<Object, Object> {
+        @Override
+        public @Nullable ConsumerRecords<Object, Object> intercept(
+                ConsumerRecords<Object, Object> batch, Consumer<Object, Object> consumer) {
+            var returned = delegate.intercept(batch.iterator().next(), consumer);
+            return returned == null ? null : RecordView.batchOf(List.of(returned));
+        }
+
+        @Override
+        public void success(ConsumerRecords<Object, Object> batch, Consumer<Object, Object> consumer) {
+            try {
+                delegate.success(batch.iterator().next(), consumer);
+            } finally {
+                delegate.afterRecord(batch.iterator().next(), consumer);
+            }
+        }
+
+        @Override
+        public void failure(
+                ConsumerRecords<Object, Object> batch, Exception failure, Consumer<Object, Object> consumer) {
+            try {
+                delegate.failure(batch.iterator().next(), failure, consumer);
+            } finally {
+                delegate.afterRecord(batch.iterator().next(), consumer);
+            }
+        }
+
+        @Override
+        public void setupThreadState(Consumer<?, ?> consumer) {
+            delegate.setupThreadState(consumer);
+        }
+
+        @Override
+        public void clearThreadState(Consumer<?, ?> consumer) {
+            delegate.clearThreadState(consumer);
+        }
+    }
+}
