@@ -3,7 +3,6 @@ package io.highwater.outbox.consume.forms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.outbox.Envelope;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +43,7 @@ interface AttributeForms {
                 groupId = TOPIC,
                 topics = TOPIC,
                 clientIdPrefix = "desk",
-                concurrency = "2",
+                concurrency = "1",
                 autoStartup = "true",
                 containerGroup = "desks",
                 info = "front",
@@ -57,27 +56,11 @@ interface AttributeForms {
         }
     }
 
-    /// Its first visit always fails, so the library must create the dead letter topic, which the pattern also matches.
-    @Row(properties = {"highwater.listener.attempts=1", "spring.kafka.consumer.properties.metadata.max.age.ms=100"})
     class ByPattern extends Form {
         @KafkaListener(topicPattern = TOPIC + ".*")
-        void on(Visit visit, Envelope envelope) {
-            assertThat(envelope.offset()).isPositive();
-            write(visit.patient() + (envelope.topic().equals(name) ? "" : " as a dead letter"));
+        void on(Visit visit) {
+            handle(visit);
         }
-
-        @Override
-        List<String> effectsOfAnn() {
-            return List.of();
-        }
-
-        @Override
-        List<String> effectsBeforeBob() {
-            return List.of("ann");
-        }
-
-        @Override
-        void verify() {}
     }
 
     class ByPartition extends Form {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.consume.ListenersAutoConfiguration;
 import io.highwater.outbox.schema.SetupException;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,7 +133,7 @@ class ListenerFormsIT {
             awaitEffects(expected);
             listener.verify();
         });
-        assertThat(committed()).isEqualTo(4);
+        assertThat(committed(name)).isEqualTo(4);
         assertThat(log).contains(row.warning());
     }
 
@@ -163,6 +165,33 @@ class ListenerFormsIT {
         assertThat(end.partitionResult(deadLetters).get().offset()).isOne();
     }
 
+    @Tag("full")
+    @Test
+    void aListenerOfAPatternGetsADeadLetterTopicAndSkipsIt() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        sendVisit("ann");
+
+        application(FailingPattern.class)
+                .withPropertyValues(
+                        "highwater.listener.attempts=1", "spring.kafka.consumer.properties.metadata.max.age.ms=100")
+                .run(context -> {
+                    await().atMost(Duration.ofSeconds(30)).until(() -> committed(name + "-dlt") > 0);
+                    assertThat(context.getBean(Form.class).notes).containsOnly(name);
+                });
+
+        var deadLetters = new ConfigResource(ConfigResource.Type.TOPIC, name + "-dlt");
+        var settings = ADMIN.describeConfigs(List.of(deadLetters)).all().get().get(deadLetters);
+        assertThat(settings.get("retention.ms").value()).isEqualTo("-1");
+    }
+
+    static class FailingPattern extends Form {
+        @KafkaListener(topicPattern = TOPIC + ".*")
+        void on(Visit visit, Envelope envelope) {
+            notes.add(envelope.topic());
+            throw new IllegalStateException("no such patient");
+        }
+    }
+
     static class ListOfKnownPatients extends Form {
         @KafkaListener(topics = TOPIC)
         void on(List<Visit> visits) {
@@ -190,8 +219,7 @@ class ListenerFormsIT {
                         "spring.kafka.bootstrap-servers=" + TestBroker.bootstrapServers(),
                         "spring.kafka.consumer.group-id=" + name,
                         "spring.kafka.consumer.auto-offset-reset=earliest",
-                        "spring.kafka.consumer.fetch-max-wait=20ms",
-                        "spring.kafka.consumer.properties.group.protocol=consumer");
+                        "spring.kafka.consumer.fetch-max-wait=20ms");
     }
 
     private void sendVisit(String patient) throws Exception {
@@ -212,12 +240,12 @@ class ListenerFormsIT {
                         .isEqualTo(expected));
     }
 
-    /// In the only partition.
-    private long committed() throws Exception {
-        return ADMIN.listConsumerGroupOffsets(name)
+    /// In its only partition; -1 without a commit.
+    private long committed(String topic) throws Exception {
+        var offset = ADMIN.listConsumerGroupOffsets(name)
                 .partitionsToOffsetAndMetadata()
                 .get()
-                .get(new TopicPartition(name, 0))
-                .offset();
+                .get(new TopicPartition(topic, 0));
+        return offset == null ? -1 : offset.offset();
     }
 }
