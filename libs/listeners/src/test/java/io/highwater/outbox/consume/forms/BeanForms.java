@@ -7,14 +7,19 @@ import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.SerializationException;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.convert.converter.GenericConverter;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.ContainerCustomizer;
@@ -37,6 +42,7 @@ import org.springframework.kafka.support.micrometer.KafkaListenerObservationConv
 import org.springframework.messaging.Message;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.backoff.FixedBackOff;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The beans that Spring Boot gives to its containers.
 interface BeanForms {
@@ -331,6 +337,41 @@ interface BeanForms {
         @KafkaListener(topics = TOPIC)
         void on(ConsumerRecord<String, Visit> record) {
             take(record.value());
+        }
+    }
+
+    @Row(warning = "has no inbox")
+    class ConverterOfText extends Converted {
+        @Bean
+        Converter<String, Visit> converter() {
+            return json -> JsonMapper.shared().readValue(json, Visit.class);
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Message<Visit> message) {
+            take(message.getPayload());
+        }
+    }
+
+    class ConverterOfOtherClasses extends Form {
+        @Bean
+        GenericConverter converter() {
+            return new GenericConverter() {
+                @Override
+                public Set<ConvertiblePair> getConvertibleTypes() {
+                    return Set.of(new ConvertiblePair(String.class, Duration.class));
+                }
+
+                @Override
+                public Object convert(Object text, TypeDescriptor source, TypeDescriptor target) {
+                    return Duration.parse((String) text);
+                }
+            };
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Message<Visit> message) {
+            handle(message.getPayload());
         }
     }
 

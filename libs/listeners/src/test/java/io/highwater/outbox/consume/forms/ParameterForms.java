@@ -110,9 +110,9 @@ interface ParameterForms {
         }
 
         @KafkaListener(topics = TOPIC)
-        void on(Visit visit, Boolean hasHeaders) {
+        void on(Optional<Visit> visit, Boolean hasHeaders) {
             assertThat(hasHeaders).isTrue();
-            handle(visit);
+            handle(visit.orElseThrow());
         }
     }
 

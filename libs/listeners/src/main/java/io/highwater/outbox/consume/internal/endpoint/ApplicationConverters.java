@@ -1,16 +1,14 @@
 package io.highwater.outbox.consume.internal.endpoint;
 
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.ResolvableType;
-import org.springframework.core.convert.converter.Converter;
-import org.springframework.core.convert.converter.ConverterFactory;
-import org.springframework.core.convert.converter.GenericConverter;
+import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.format.support.FormattingConversionService;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
@@ -74,12 +72,11 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                 listener);
     }
 
-    private static boolean hasDeserializer(ListenerDeclaration listener, @Nullable ConsumerFactory<?, ?> consumers) {
+    private boolean hasDeserializer(ListenerDeclaration listener, @Nullable ConsumerFactory<?, ?> consumers) {
         var mayOverride = listener.annotations().stream()
                 .flatMap(annotation -> Stream.of(annotation.properties()))
-                .anyMatch(property -> property.contains(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG)
-                        || property.startsWith("#{")
-                        || property.startsWith("${"));
+                .map(property -> String.valueOf(beans.resolveEmbeddedValue(property)))
+                .anyMatch(property -> property.contains(Deserializers.VALUE.setting()) || property.startsWith("#{"));
         try {
             return mayOverride
                     || consumers == null
@@ -93,18 +90,24 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
         var registrar =
                 beans.getBean(KafkaListenerAnnotationBeanPostProcessor.class).getEndpointRegistrar();
         return registrar.getMessageHandlerMethodFactory() != null
-                || !registrar.getCustomMethodArgumentResolvers().isEmpty()
-                || beans.getBeanNamesForType(GenericConverter.class).length > 0
-                || beans.getBeanNamesForType(ConverterFactory.class).length > 0
-                || listener.methods().stream()
-                        .flatMap(method -> method.messageClasses().stream())
-                        .anyMatch(this::hasConverterTo);
+                || registrar.getCustomMethodArgumentResolvers().stream()
+                        .anyMatch(resolver ->
+                                listener.any(method -> method.hasMessageParameter(resolver::supportsParameter)))
+                || hasConverterBean(listener);
     }
 
-    private boolean hasConverterTo(Class<?> message) {
-        return Stream.of(String.class, byte[].class)
-                .map(source -> ResolvableType.forClassWithGenerics(Converter.class, source, message))
-                .anyMatch(converter -> beans.getBeanNamesForType(converter).length > 0);
+    /// Most applications have some for other classes, such as Flyway's.
+    private boolean hasConverterBean(ListenerDeclaration listener) {
+        var converters = new FormattingConversionService();
+        try {
+            ApplicationConversionService.addBeans(converters, beans);
+        } catch (IllegalArgumentException | BeansException e) { // The classes of a converter are not known.
+            return true;
+        }
+        return listener.methods().stream()
+                .flatMap(method -> method.messageClasses().stream())
+                .anyMatch(
+                        type -> converters.canConvert(String.class, type) || converters.canConvert(byte[].class, type));
     }
 
     /// A factory has no getters for its converters, but hands the right one to an endpoint.

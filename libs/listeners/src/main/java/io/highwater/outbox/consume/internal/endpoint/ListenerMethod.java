@@ -5,6 +5,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -58,9 +59,12 @@ public final class ListenerMethod {
         this.parameters = List.of(new AnnotatedMethod(method).getMethodParameters());
         this.payloads = parameters.stream()
                 .filter(ListenerMethod::mayBePayload)
-                .map(parameter -> ResolvableType.forMethodParameter(parameter, ResolvableType.forClass(beanType)))
-                .map(PayloadParameter::new)
+                .map(this::asPayload)
                 .toList();
+    }
+
+    private PayloadParameter asPayload(MethodParameter parameter) {
+        return new PayloadParameter(ResolvableType.forMethodParameter(parameter, ResolvableType.forClass(beanType)));
     }
 
     private static boolean mayBePayload(MethodParameter parameter) {
@@ -85,6 +89,13 @@ public final class ListenerMethod {
     /// Whether a message class occurs anywhere in the type of a parameter.
     public boolean mentionsMessages() {
         return messageParameters().findAny().isPresent();
+    }
+
+    boolean hasMessageParameter(Predicate<MethodParameter> condition) {
+        return parameters.stream()
+                .filter(parameter ->
+                        mayBePayload(parameter) && asPayload(parameter).mentionsMessages())
+                .anyMatch(condition);
     }
 
     /// Whether a parameter is declared with a message class itself, and not with a wrapper or a type variable.
