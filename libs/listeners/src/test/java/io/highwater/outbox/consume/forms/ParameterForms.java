@@ -116,6 +116,28 @@ interface ParameterForms {
         }
     }
 
+    class BesideResolvedTypeOfMessages extends Form implements KafkaListenerConfigurer, HandlerMethodArgumentResolver {
+        @Override
+        public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
+            registrar.setCustomMethodArgumentResolvers(this);
+        }
+
+        @Override
+        public boolean supportsParameter(MethodParameter parameter) {
+            return parameter.getParameterType() == Set.class;
+        }
+
+        @Override
+        public Object resolveArgument(MethodParameter parameter, Message<?> message) {
+            return Set.of();
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit, Set<Visit> earlierVisits) {
+            handle(visit);
+        }
+    }
+
     class InArray extends Form {
         @KafkaListener(topics = TOPIC)
         void on(Visit[] visits) {

@@ -52,12 +52,9 @@ final class InvocationConverter extends MessagingMessageConverter {
     }
 
     private static int attemptOf(ConsumerRecord<?, ?> record, @Nullable Object consumer) {
-        return consumer instanceof RetryQueue.Owner owner
-                ? 1
-                        + owner.retryQueue()
-                                .find(record)
-                                .map(WaitingRecord::failures)
-                                .orElse(0)
-                : 1;
+        if (!(consumer instanceof RetryQueue.Owner owner)) {
+            return 1;
+        }
+        return owner.retryQueue().find(record).map(WaitingRecord::failures).orElse(0) + 1;
     }
 }

@@ -204,8 +204,10 @@ public final class ListenerMethod {
         return AopUtils.getMostSpecificMethod(method, beanType);
     }
 
+    /// Beside a plain message, another type that mentions one is the record, or comes from an argument resolver.
     Stream<PayloadParameter> messageParameters() {
-        return payloads.stream().filter(PayloadParameter::mentionsMessages);
+        var hasPlain = payloads.stream().anyMatch(PayloadParameter::isPlain);
+        return payloads.stream().filter(parameter -> hasPlain ? parameter.isPlain() : parameter.mentionsMessages());
     }
 
     /// As `Loans.on(BookLent, Envelope)`.
