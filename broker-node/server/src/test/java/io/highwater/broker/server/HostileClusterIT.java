@@ -214,11 +214,11 @@ class HostileClusterIT {
     }
 
     private Uuid create(String topic, int partitions) throws Exception {
-        var wanted = List.of(new NewTopic(topic, partitions, (short) 1));
+        var wanted = new NewTopic(topic, partitions, (short) 1);
         return await().atMost(PATIENCE)
                 .failFast("a node has ended", () -> !controller.isAlive() || !broker.isAlive())
                 .ignoreExceptions()
-                .until(() -> admin.createTopics(wanted).topicId(topic).get(), Objects::nonNull);
+                .until(() -> TestTopics.createIfMissing(admin, wanted), Objects::nonNull);
     }
 
     /// A caller with the rights of a node may start an election. What is forwarded waits for its end.

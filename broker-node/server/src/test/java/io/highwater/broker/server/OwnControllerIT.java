@@ -119,9 +119,7 @@ class OwnControllerIT {
         // The controller waits for the leader that was named, and the brokers look for the next one.
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
-                .untilAsserted(() -> admin.createTopics(List.of(new NewTopic("afterwards", 1, (short) 2)))
-                        .all()
-                        .get());
+                .untilAsserted(() -> TestTopics.createIfMissing(admin, new NewTopic("afterwards", 1, (short) 2)));
 
         assertThat(admin.describeMetadataQuorum().quorumInfo().get().leaderEpoch())
                 .isEqualTo(Integer.MAX_VALUE / 2 + 1);

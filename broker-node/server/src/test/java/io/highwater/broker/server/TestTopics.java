@@ -1,0 +1,27 @@
+package io.highwater.broker.server;
+
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TopicExistsException;
+
+final class TestTopics {
+    private TestTopics() {}
+
+    /// Returns the topic's id. Clients and forwarding brokers repeat a request whose response was lost, so in a
+    /// disturbed cluster even the first call can find the topic that it has created itself.
+    static Uuid createIfMissing(Admin admin, NewTopic topic) throws ExecutionException, InterruptedException {
+        try {
+            return admin.createTopics(List.of(topic)).topicId(topic.name()).get();
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+            var described =
+                    admin.describeTopics(List.of(topic.name())).allTopicNames().get();
+            return described.get(topic.name()).topicId();
+        }
+    }
+}
