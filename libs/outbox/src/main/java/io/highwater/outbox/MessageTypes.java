@@ -8,8 +8,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 
 /// Names of message classes on the wire, `OrderPlaced.v1`: a name and a major version.
 public final class MessageTypes {
-    /// A segment such as `.v2`, `.v2.1` or `.v2beta1`. A word that begins with a `v` is part of the name.
-    private static final Pattern VERSION = Pattern.compile("\\.v\\d[^.]*(\\.\\d[^.]*){0,2}");
+    /// The last segment such as `.v2`, `.v2.1` or `.v2beta1`. A word that begins with a `v` is part of the name.
+    private static final Pattern VERSION = Pattern.compile("\\.v\\d(?!.*?\\.v\\d)[^.]*(\\.\\d[^.]*){0,2}");
 
     private MessageTypes() {}
 
@@ -24,6 +24,6 @@ public final class MessageTypes {
 
     /// The name without its version: what stays the same over breaking changes.
     public static String nameOf(String type) {
-        return VERSION.matcher(type).replaceAll("");
+        return VERSION.matcher(type).replaceFirst("");
     }
 }

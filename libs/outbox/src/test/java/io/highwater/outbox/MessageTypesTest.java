@@ -15,6 +15,7 @@ class MessageTypesTest {
         "org.example.visit.booked, org.example.visit.booked",
         "org.example.visit.booked.v2, org.example.visit.booked",
         "org.example.order.voided, org.example.order.voided",
+        "engine.v8.built.v1, engine.v8.built",
         "OrderPlaced.v2-draft, OrderPlaced",
         "org.example.order.v1.placed, org.example.order.placed"
     })
