@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SerializationException;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.RecordInterceptor;
@@ -95,6 +98,16 @@ class UntypedListenersIT {
                 .untilAsserted(() -> assertThat(lostRecords.health().toString()).contains("behind"));
     }
 
+    @Test
+    void aBatchWhoseInterceptorFailsIsDeliveredAgain() {
+        send("batched", "ann 1", "ann 2");
+
+        containers.getListenerContainer("batched").start();
+
+        eventually().until(() -> committed("batched") == 2);
+        assertThat(listening.batched).containsExactly("ann 1", "ann 2");
+    }
+
     /// The first word of each value is its key.
     private void send(String topic, String... values) {
         for (var value : values) {
@@ -120,6 +133,7 @@ class UntypedListenersIT {
     static class Listening {
         final List<String> keyed = new CopyOnWriteArrayList<>();
         final List<String> behind = new CopyOnWriteArrayList<>();
+        final List<String> batched = new CopyOnWriteArrayList<>();
         volatile boolean isMended;
 
         /// A second one makes Spring Boot use neither.
@@ -144,6 +158,23 @@ class UntypedListenersIT {
                     done.add(record.topic() + record.offset());
                 }
             };
+        }
+
+        /// It fails once, with an exception that a failed commit also has.
+        @Bean
+        static BatchInterceptor<Object, Object> failingOnce() {
+            var hasFailed = new AtomicBoolean();
+            return (records, consumer) -> {
+                if (records.records("batched").iterator().hasNext() && !hasFailed.getAndSet(true)) {
+                    throw new SerializationException("not yet");
+                }
+                return records;
+            };
+        }
+
+        @KafkaListener(id = "batched", topics = "batched", batch = "true", autoStartup = "false")
+        void batched(List<byte[]> values) {
+            values.forEach(value -> batched.add(new String(value, UTF_8)));
         }
 
         @KafkaListener(id = "keyed", topics = "keyed", autoStartup = "false")

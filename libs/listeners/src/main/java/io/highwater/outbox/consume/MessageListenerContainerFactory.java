@@ -14,6 +14,7 @@ import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
 import io.highwater.outbox.consume.internal.endpoint.Deserializers;
 import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.failure.ExceptionWrappingInterceptor;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
@@ -161,6 +162,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private ConcurrentMessageListenerContainer<byte[], byte[]> createUntypedContainer(KafkaListenerEndpoint endpoint) {
         var container = super.createListenerContainer(endpoint);
         super.customizeContainer(container, endpoint);
+        ExceptionWrappingInterceptor.install(container);
         RetryingRecordListener.install(container);
         return container;
     }
@@ -189,7 +191,8 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private ListenerHooks.Context hookContext() {
         var shared = Optional.of(beans().getBean(ContainerBeans.class))
                 .filter(any -> beans().getBean(ListenerSettings.class).containerBeans());
-        return new ListenerHooks.Context(beans(), context.payloads(), shared, filter);
+        return new ListenerHooks.Context(
+                beans(), context.payloads(), context.transactions().timeout(), shared, filter);
     }
 
     private ConfigurableListableBeanFactory beans() {

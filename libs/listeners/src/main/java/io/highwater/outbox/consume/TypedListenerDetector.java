@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.expression.StandardBeanExpressionResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.kafka.annotation.KafkaHandler;
@@ -79,9 +81,8 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
                 Stream.of(declaring), names.flatMap(name -> Stream.ofNullable(beans.getType(name, false))));
     }
 
-    /// The routing factory hands a listener of wrapped messages back to the default factory if the
-    /// application converts it. That does not
-    /// reach Spring's retry topics, nor another default that a configurer may have chosen.
+    /// The routing factory hands a listener of wrapped messages back to the default factory if the application converts
+    /// it. That does not reach Spring's retry topics, nor another default that a configurer may have chosen.
     private boolean canBeHandedBack(ListenerDeclaration listener) {
         var mayHaveOtherDefault =
                 countOf(KafkaListenerConfigurer.class) > 0 && factoryNames().size() > 1;
@@ -122,15 +123,17 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
     }
 
     /// Those that it may have got. None if its own bean chooses the factory, because that bean is not known here.
-    @SuppressWarnings("rawtypes") // A class literal has no type arguments.
     private List<KafkaListenerContainerFactory<?>> factoriesOf(ListenerDeclaration listener) {
         var annotation = listener.annotations().getFirst();
         if (annotation.containerFactory().contains(annotation.beanRef())) {
             return List.of();
         }
-        return listener.resolve(KafkaListener::containerFactory, KafkaListenerContainerFactory.class, beans)
-                .map(named -> List.<KafkaListenerContainerFactory<?>>of(named.instance()))
-                .orElseGet(this::defaultFactories);
+        var named = new StandardBeanExpressionResolver(beans.getBeanClassLoader())
+                .evaluate(
+                        beans.resolveEmbeddedValue(annotation.containerFactory()),
+                        new BeanExpressionContext(beans, null));
+        var resolved = named instanceof String name && !name.isBlank() ? beans.getBean(name) : named;
+        return resolved instanceof KafkaListenerContainerFactory<?> factory ? List.of(factory) : defaultFactories();
     }
 
     private List<KafkaListenerContainerFactory<?>> defaultFactories() {

@@ -3,16 +3,19 @@ package io.highwater.outbox.consume.forms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor.AnnotationEnhancer;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.annotation.TopicPartition;
@@ -190,6 +193,58 @@ interface AttributeForms {
         }
     }
 
+    /// It is declared for the records of other listeners, but reads only a header.
+    class FilterOfOtherClasses extends WithoutAnn {
+        @Bean
+        static RecordFilterStrategy<Long, Duration> notAnn() {
+            return record -> new String(record.headers().lastHeader("ce_id").value(), UTF_8).equals("ann");
+        }
+
+        @KafkaListener(topics = TOPIC, filter = "notAnn")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    /// After the interrupt it answers "discard", which must not count.
+    @Row(warning = "aborting it", properties = "highwater.listener.handler-timeout=1s")
+    class FilterThatHangs extends Form {
+        public RecordFilterStrategy<byte[], byte[]> filter() {
+            return record -> {
+                var hangs = isFirstCall();
+                while (hangs && !Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+                return hangs;
+            };
+        }
+
+        @KafkaListener(topics = TOPIC, filter = "#{__listener.filter()}")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    class FilterFromEnhancer extends FilterOfMessages {
+        @Bean
+        static RecordFilterStrategy<String, Visit> nobody() {
+            return record -> false;
+        }
+
+        @Bean
+        static AnnotationEnhancer enhancer() {
+            return (attributes, element) -> {
+                attributes.put("filter", "nobody");
+                return attributes;
+            };
+        }
+
+        @Override
+        List<String> effectsOfAnn() {
+            return List.of("ann");
+        }
+    }
+
     /// It fails once itself, and would discard a record that it saw twice.
     class FilterThatRemembers extends Form {
         private final AtomicBoolean hasThrown = new AtomicBoolean();
@@ -210,8 +265,8 @@ interface AttributeForms {
 
     class RepeatedWithOtherFilters extends WithoutAnn {
         @Bean
-        static RecordFilterStrategy<byte[], byte[]> notAnn() {
-            return record -> new String(record.value(), UTF_8).contains("ann");
+        static RecordFilterStrategy<String, String> notAnn() {
+            return record -> record.value().contains("ann");
         }
 
         @KafkaListener(topics = TOPIC, filter = "notAnn")

@@ -23,6 +23,7 @@ import org.springframework.core.convert.converter.GenericConverter;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.ContainerCustomizer;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchInterceptor;
@@ -39,6 +40,7 @@ import org.springframework.kafka.support.converter.BatchMessagingMessageConverte
 import org.springframework.kafka.support.converter.RecordMessageConverter;
 import org.springframework.kafka.support.converter.StringJacksonJsonMessageConverter;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
+import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.messaging.Message;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.backoff.FixedBackOff;
@@ -235,6 +237,20 @@ interface BeanForms {
         }
     }
 
+    /// The bean is meant for an untyped listener that wants only new records.
+    @Row(warning = "cannot call seekToEnd")
+    class RebalanceListenerThatSeeks extends Listening {
+        @Bean
+        ConsumerAwareRebalanceListener rebalances() {
+            return new ConsumerAwareRebalanceListener() {
+                @Override
+                public void onPartitionsAssigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+                    consumer.seekToEnd(partitions);
+                }
+            };
+        }
+    }
+
     @Row(
             warning = "do not use customizer, errorHandler, spring.kafka.listener.poll-timeout.",
             properties = "spring.kafka.listener.poll-timeout=1m")
@@ -350,6 +366,85 @@ interface BeanForms {
         @KafkaListener(topics = TOPIC)
         void on(Message<Visit> message) {
             take(message.getPayload());
+        }
+    }
+
+    @Row(warning = "has no inbox")
+    class ConverterOfWholeParameter extends Converted {
+        @Bean
+        Converter<String, Set<Visit>> converter() {
+            return json -> Set.of(JsonMapper.shared().readValue(json, Visit.class));
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Set<Visit> visits) {
+            visits.forEach(this::take);
+        }
+    }
+
+    @Row(warning = "has no inbox")
+    class ConvertedBesideRecord extends Converted {
+        @Bean
+        RecordMessageConverter converter() {
+            return new StringJacksonJsonMessageConverter();
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Message<Visit> message, ConsumerRecord<String, ?> record) {
+            take(message.getPayload());
+        }
+    }
+
+    @Row(warning = "has no inbox")
+    class FactoryThatReadsItsEndpoints extends Converted {
+        @Bean
+        ConcurrentKafkaListenerContainerFactory<Object, Object> kafkaListenerContainerFactory(
+                ConsumerFactory<Object, Object> consumers) {
+            var factory = new ConcurrentKafkaListenerContainerFactory<Object, Object>() {
+                @Override
+                protected ConcurrentMessageListenerContainer<Object, Object> createContainerInstance(
+                        KafkaListenerEndpoint endpoint) {
+                    notes.add(endpoint.getId().strip());
+                    return super.createContainerInstance(endpoint);
+                }
+            };
+            factory.setConsumerFactory(consumers);
+            factory.setRecordMessageConverter(new StringJacksonJsonMessageConverter());
+            return factory;
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Message<Visit> message) {
+            take(message.getPayload());
+        }
+    }
+
+    @Row(warning = "has no inbox")
+    class DeserializerFromCustomizer extends Converted {
+        @Bean
+        static ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>> customizer() {
+            return container -> {
+                var settings = container.getContainerProperties().getKafkaConsumerProperties();
+                settings.put("value.deserializer", JacksonJsonDeserializer.class.getName());
+                settings.put(JacksonJsonDeserializer.VALUE_DEFAULT_TYPE, Visit.class.getName());
+            };
+        }
+
+        @KafkaListener(topics = TOPIC, containerFactory = "kafkaListenerContainerFactory")
+        void on(Visit visit) {
+            take(visit);
+        }
+    }
+
+    class ConverterOfOtherLists extends Form {
+        @Bean
+        Converter<String, List<Duration>> converter() {
+            return text -> List.of(Duration.parse(text));
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(List<Visit> visits) {
+            visits.forEach(this::handle);
         }
     }
 

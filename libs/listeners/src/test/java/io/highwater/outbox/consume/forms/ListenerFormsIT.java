@@ -11,6 +11,7 @@ import io.highwater.outbox.consume.ListenersAutoConfiguration;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
+import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +45,12 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
 /// Every way to write a `@KafkaListener` that spring-kafka offers, each in an application of its own. Its handler
@@ -160,9 +163,7 @@ class ListenerFormsIT {
                             .containsExactly("ann nobody bob", "ann", "nobody", "bob");
                 });
 
-        var deadLetters = new TopicPartition(name + "-dlt", 0);
-        var end = ADMIN.listOffsets(Map.of(deadLetters, OffsetSpec.latest()));
-        assertThat(end.partitionResult(deadLetters).get().offset()).isOne();
+        assertThat(deadLetterCount()).isOne();
     }
 
     @Tag("full")
@@ -182,6 +183,64 @@ class ListenerFormsIT {
         var deadLetters = new ConfigResource(ConfigResource.Type.TOPIC, name + "-dlt");
         var settings = ADMIN.describeConfigs(List.of(deadLetters)).all().get().get(deadLetters);
         assertThat(settings.get("retention.ms").value()).isEqualTo("-1");
+    }
+
+    @Tag("full")
+    @Test
+    void aFilterOfMessagesCanDiscardRecordsThatHaveNone() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        PRODUCER.send(new ProducerRecord<>(name, "key", null)).get();
+        send("next", "Visit.v2", "{}");
+        send("broken", "Visit.v1", "{");
+        sendVisit("bob");
+
+        application(FilterOfForeignRecords.class).run(context -> awaitEffects(List.of("bob")));
+
+        assertThat(deadLetterCount()).as("only the broken record").isOne();
+    }
+
+    @Tag("full")
+    @Test
+    void aCheckedExceptionOfAFilterFailsOnlyItsRecord() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        for (var patient : List.of("ann", "nobody", "bob")) {
+            sendVisit(patient);
+        }
+
+        application(FilterWithCheckedException.class)
+                .withPropertyValues("highwater.listener.attempts=1")
+                .run(context -> awaitEffects(List.of("ann", "bob")));
+
+        assertThat(deadLetterCount()).isOne();
+    }
+
+    abstract static class Filtered extends Form {
+        @KafkaListener(topics = TOPIC, filter = "filter")
+        void on(Visit visit) {
+            write(visit.patient());
+        }
+    }
+
+    static class FilterOfForeignRecords extends Filtered {
+        @Bean
+        static RecordFilterStrategy<String, Visit> filter() {
+            return record -> record.value() == null
+                    || new String(record.headers().lastHeader("ce_type").value(), UTF_8).endsWith(".v2")
+                    || record.value().patient().isEmpty();
+        }
+    }
+
+    static class FilterWithCheckedException extends Filtered {
+        @Bean
+        static RecordFilterStrategy<String, Visit> filter() {
+            return record -> record.value().patient().equals("nobody") && throwUndeclared(new IOException("unknown"));
+        }
+
+        /// As Kotlin and Lombok do.
+        @SuppressWarnings("unchecked")
+        private static <E extends Exception> boolean throwUndeclared(Exception failure) throws E {
+            throw (E) failure;
+        }
     }
 
     static class FailingPattern extends Form {
@@ -238,6 +297,12 @@ class ListenerFormsIT {
                 .untilAsserted(() -> assertThat(JDBC.queryForList(
                                 "SELECT effect FROM form_effect WHERE form = ? ORDER BY id", String.class, name))
                         .isEqualTo(expected));
+    }
+
+    private long deadLetterCount() throws Exception {
+        var deadLetters = new TopicPartition(name + "-dlt", 0);
+        var end = ADMIN.listOffsets(Map.of(deadLetters, OffsetSpec.latest()));
+        return end.partitionResult(deadLetters).get().offset();
     }
 
     /// In its only partition; -1 without a commit.

@@ -2,7 +2,6 @@ package io.highwater.outbox.consume.internal.adapter;
 
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -15,18 +14,12 @@ import org.springframework.kafka.listener.RecordInterceptor;
 
 /// Runs an interceptor around a transaction, as a container does around a `@Transactional` method. The container
 /// itself would show it bytes, and would take its exception for a failure of the whole poll.
-///
-/// @param source the application's interceptor, for the log
-record Interception(Object source, BatchInterceptor<Object, Object> interceptor, RecordView view) {
+record Interception(BatchInterceptor<Object, Object> interceptor, RecordView view, HookInvoker invoker) {
     private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
 
-    static Interception ofBatches(BatchInterceptor<Object, Object> interceptor, RecordView view) {
-        return new Interception(interceptor, interceptor, view);
-    }
-
     /// Must be given one record at a time.
-    static Interception ofRecords(RecordInterceptor<Object, Object> interceptor, RecordView view) {
-        return new Interception(interceptor, new BatchesOfOne(interceptor), view);
+    static Interception ofRecords(RecordInterceptor<Object, Object> interceptor, RecordView view, HookInvoker invoker) {
+        return new Interception(new BatchesOfOne(interceptor), view, invoker);
     }
 
     /// @param handling gets the records as the interceptor has left them
@@ -57,9 +50,12 @@ record Interception(Object source, BatchInterceptor<Object, Object> interceptor,
     private ConsumerRecords<Object, Object> intercept(
             ConsumerRecords<Object, Object> batch, Consumer<Object, Object> consumer) {
         try {
-            return Objects.requireNonNullElseGet(interceptor.intercept(batch, consumer), ConsumerRecords::empty);
+            return invoker.call(() -> {
+                var returned = interceptor.intercept(batch, consumer);
+                return returned == null ? ConsumerRecords.empty() : returned;
+            });
         } catch (ClassCastException e) {
-            view.warnOfOtherClasses(source, e);
+            view.warnOfOtherClasses(invoker.hook(), e);
             return batch;
         }
     }
@@ -67,12 +63,11 @@ record Interception(Object source, BatchInterceptor<Object, Object> interceptor,
     /// A callback that fails must not change what becomes of the records.
     void report(Runnable callback) {
         try {
-            callback.run();
+            invoker.run(callback);
         } catch (ClassCastException e) {
-            view.warnOfOtherClasses(source, e);
+            view.warnOfOtherClasses(invoker.hook(), e);
         } catch (RuntimeException e) {
-            LOG.error(
-                    "a callback of the interceptor {} failed", source.getClass().getName(), e);
+            LOG.error("a callback of the interceptor {} failed", invoker.hook(), e);
         }
     }
 

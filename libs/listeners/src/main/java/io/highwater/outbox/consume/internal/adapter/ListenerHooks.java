@@ -4,21 +4,22 @@ import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
-import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration.Reference;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
 import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
+import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.core.ResolvableType;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
-import org.springframework.kafka.listener.DelegatingMessageListener;
 import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
@@ -45,6 +46,7 @@ public final class ListenerHooks {
     public record Context(
             ConfigurableListableBeanFactory beans,
             PayloadReader payloads,
+            HandlerTimeout timeout,
             Optional<ContainerBeans> shared,
             @Nullable RecordFilterStrategy<?, ?> filter) {}
 
@@ -63,31 +65,25 @@ public final class ListenerHooks {
         context.shared().ifPresent(shared -> shared.configure(container));
     }
 
-    @SuppressWarnings("rawtypes") // A class literal has no type arguments.
     private Optional<RecordFilter> namedFilter() {
-        return listener.resolve(KafkaListener::filter, RecordFilterStrategy.class, context.beans())
-                .map(named -> {
-                    var format = RecordFormat.declaredBy(named.type());
-                    if (format.equals(RecordFormat.BYTES) && named.type().resolveGeneric(1) != byte[].class) {
-                        LOG.warn(
-                                "The filter of the typed listener {} gets keys and values as byte[]. For others, declare its bean as RecordFilterStrategy<String, TheMessage>.",
-                                listener);
-                    }
-                    return new RecordFilter(untyped(named.instance()), viewIn(format), false);
-                });
+        return Optional.ofNullable(listener.filter()).map(named -> {
+            var type = typeOf(named, RecordFilterStrategy.class);
+            var format = RecordFormat.declaredBy(type);
+            if (format.equals(RecordFormat.BYTES) && type.resolveGeneric(1) != byte[].class) {
+                LOG.warn(
+                        "The filter of the typed listener {} gets keys and values as byte[]. For others, declare its bean as RecordFilterStrategy<String, TheMessage>.",
+                        listener);
+            }
+            return new RecordFilter(untyped(named), viewIn(format), invokerOf(named), false);
+        });
     }
 
-    /// Empty too if the endpoint may have a filter of its own that is not known here. Its adapter then keeps that one.
     private Optional<RecordFilter> sharedFilter() {
-        var adapterFilters =
-                container.getContainerProperties().getMessageListener() instanceof DelegatingMessageListener;
-        if (adapterFilters && (listener.sets(KafkaListener::filter) || !listener.isComplete())) {
-            return Optional.empty();
-        }
         RecordFilterStrategy<?, ?> bean =
                 context.shared().flatMap(ContainerBeans::filter).orElse(null);
         return Optional.<RecordFilterStrategy<?, ?>>ofNullable(context.filter() == null ? bean : context.filter())
-                .map(it -> new RecordFilter(untyped(it), viewFor(it, RecordFilterStrategy.class, bean), true));
+                .map(it -> new RecordFilter(
+                        untyped(it), viewFor(it, RecordFilterStrategy.class, bean), invokerOf(it), true));
     }
 
     /// As in spring-kafka, a listener has the kind of interceptor that fits what it takes.
@@ -101,7 +97,7 @@ public final class ListenerHooks {
     private Optional<Interception> batchInterceptor(ContainerBeans shared) {
         return shared.batchInterceptor()
                 .filter(bean -> container.getBatchInterceptor() == null)
-                .map(bean -> Interception.ofBatches(bean, viewIn(shared.format())));
+                .map(bean -> new Interception(bean, viewIn(shared.format()), invokerOf(bean)));
     }
 
     @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
@@ -109,7 +105,8 @@ public final class ListenerHooks {
         var bean = shared.recordInterceptor();
         return Optional.ofNullable((RecordInterceptor<Object, Object>) (Object) container.getRecordInterceptor())
                 .or(() -> bean)
-                .map(it -> Interception.ofRecords(it, viewFor(it, RecordInterceptor.class, bean.orElse(null))));
+                .map(it -> Interception.ofRecords(
+                        it, viewFor(it, RecordInterceptor.class, bean.orElse(null)), invokerOf(it)));
     }
 
     /// @param bean the application's of this kind, which gets records as it does from untyped listeners
@@ -117,7 +114,26 @@ public final class ListenerHooks {
         return viewIn(context.shared()
                 .filter(shared -> hook.equals(bean))
                 .map(ContainerBeans::format)
-                .orElseGet(() -> RecordFormat.declaredBy(Reference.typeOf(hook, kind, context.beans()))));
+                .orElseGet(() -> RecordFormat.declaredBy(typeOf(hook, kind))));
+    }
+
+    /// Only the definition of a bean has the type arguments of a lambda.
+    private ResolvableType typeOf(Object hook, Class<?> kind) {
+        var beans = context.beans();
+        return Stream.of(beans.getBeanNamesForType(kind, false, false))
+                .filter(name -> beans.containsBeanDefinition(name) && hook.equals(beans.getSingleton(name)))
+                .map(name ->
+                        beans.getMergedBeanDefinition(name).getResolvableType().as(kind))
+                .filter(ResolvableType::hasResolvableGenerics)
+                .findFirst()
+                .orElseGet(() -> ResolvableType.forClass(kind, AopUtils.getTargetClass(hook)));
+    }
+
+    private HookInvoker invokerOf(Object hook) {
+        return new HookInvoker(
+                context.timeout(),
+                String.valueOf(container.getGroupId()),
+                hook.getClass().getName());
     }
 
     private RecordView viewIn(RecordFormat format) {
@@ -128,11 +144,6 @@ public final class ListenerHooks {
     @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
     private static RecordFilterStrategy<Object, Object> untyped(RecordFilterStrategy<?, ?> filter) {
         return (RecordFilterStrategy<Object, Object>) filter;
-    }
-
-    /// Whether [#filter] applies the filter that the endpoint's adapter has, if it has one.
-    boolean replacesFilter() {
-        return filter != null;
     }
 
     /// Also discards the listener's own dead letters. Each would otherwise fail again, and make another one.

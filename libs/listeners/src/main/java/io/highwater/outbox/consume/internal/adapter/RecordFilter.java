@@ -2,6 +2,7 @@ package io.highwater.outbox.consume.internal.adapter;
 
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -20,13 +21,16 @@ import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 final class RecordFilter {
     private final RecordFilterStrategy<Object, Object> strategy;
     private final RecordView view;
+    private final HookInvoker invoker;
     private final boolean isShared;
     private final Map<ConsumerRecord<?, ?>, Boolean> passes = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param isShared whether it is meant for all listeners, and not named by this one
-    RecordFilter(RecordFilterStrategy<Object, Object> strategy, RecordView view, boolean isShared) {
+    RecordFilter(
+            RecordFilterStrategy<Object, Object> strategy, RecordView view, HookInvoker invoker, boolean isShared) {
         this.strategy = strategy;
         this.view = view;
+        this.invoker = invoker;
         this.isShared = isShared;
     }
 
@@ -52,7 +56,7 @@ final class RecordFilter {
         var shown = view.show(records);
         try {
             if (!shown.isEmpty()) {
-                var kept = strategy.filterBatch(new ArrayList<>(shown.values()));
+                var kept = keptOf(shown.values());
                 shown.keySet().forEach(position -> verdicts.put(position, false));
                 kept.forEach(record -> verdicts.replace(RecordFailure.position(record), true));
             }
@@ -60,11 +64,29 @@ final class RecordFilter {
             if (!isShared) {
                 throw e;
             }
-            view.warnOfOtherClasses(strategy, e);
+            view.warnOfOtherClasses(invoker.hook(), e);
             if (records.size() > 1) {
                 records.forEach(record -> verdicts.putAll(ask(List.of(record))));
             }
         }
+        if (!isShared) {
+            records.forEach(
+                    record -> verdicts.computeIfAbsent(RecordFailure.position(record), any -> passesUndecoded(record)));
+        }
         return verdicts;
+    }
+
+    /// A listener's own filter may discard a tombstone, a foreign record or another type by its key or headers. If the
+    /// filter needs the value, the record is left to the listener.
+    private boolean passesUndecoded(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            return !keptOf(List.of(view.showUndecoded(record))).isEmpty();
+        } catch (ClassCastException e) {
+            return true;
+        }
+    }
+
+    private List<ConsumerRecord<Object, Object>> keptOf(Collection<ConsumerRecord<Object, Object>> records) {
+        return invoker.call(() -> strategy.filterBatch(new ArrayList<>(records)));
     }
 }

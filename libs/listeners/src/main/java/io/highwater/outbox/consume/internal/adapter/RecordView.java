@@ -23,6 +23,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.convert.ConversionException;
 import org.springframework.util.Assert;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,8 +49,7 @@ final class RecordView {
         this.json = json;
     }
 
-    /// By their positions. A record is left out if the format needs a message that it does not have, and the listener
-    /// then decides about it alone.
+    /// By their positions. A record is left out if the format needs a message that it does not have.
     Map<String, ConsumerRecord<Object, Object>> show(List<ConsumerRecord<byte[], byte[]>> records) {
         var shown = new LinkedHashMap<String, ConsumerRecord<Object, Object>>();
         records.forEach(record -> show(record).ifPresent(it -> shown.put(RecordFailure.position(record), it)));
@@ -58,16 +58,31 @@ final class RecordView {
 
     private Optional<ConsumerRecord<Object, Object>> show(ConsumerRecord<byte[], byte[]> record) {
         if (!format.isDecoded()) {
-            return Optional.of(format.apply(record, null));
+            return Optional.of(inFormat(record, format.value(), null));
         }
         try {
             var envelope = EnvelopeReader.read(record);
             return routes.find(envelope.topic(), envelope.type())
                     .map(route -> route.decode(envelope, payloads))
                     .filter(format.value()::isInstance)
-                    .map(message -> format.apply(record, message));
+                    .map(message -> inFormat(record, format.value(), message));
         } catch (UndecodableMessageException e) {
             return Optional.empty();
+        }
+    }
+
+    /// With its value as bytes, for a record that [#show] has left out.
+    ConsumerRecord<Object, Object> showUndecoded(ConsumerRecord<byte[], byte[]> record) {
+        return inFormat(record, byte[].class, null);
+    }
+
+    /// A key that cannot be converted stays bytes, so that it fails only a filter or an interceptor that reads it.
+    private ConsumerRecord<Object, Object> inFormat(
+            ConsumerRecord<byte[], byte[]> record, Class<?> value, @Nullable Object message) {
+        try {
+            return new RecordFormat(format.key(), value).apply(record, message);
+        } catch (ConversionException e) {
+            return new RecordFormat(byte[].class, value).apply(record, message);
         }
     }
 
@@ -121,11 +136,11 @@ final class RecordView {
     }
 
     /// A bean that was written for the application's other listeners must not make dead letters of these messages.
-    void warnOfOtherClasses(Object bean, ClassCastException failure) {
+    void warnOfOtherClasses(String hook, ClassCastException failure) {
         if (!hasWarned.getAndSet(true)) {
             LOG.warn(
                     "{} is skipped for records of the listener {} that it cannot cast: {}",
-                    bean.getClass().getName(),
+                    hook,
                     listener,
                     failure.getMessage());
         }

@@ -49,7 +49,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
     /// @param adapter what the endpoint has set up after [#prepare]
     public TypedListenerAdapter(
             Object adapter, ListenerDeclaration declaration, BatchListener batches, ListenerHooks hooks) {
-        super(hooks.replacesFilter() ? withoutFilter(adapter) : adapter);
+        super(withoutFilter(adapter));
         this.declaration = declaration;
         this.batches = batches;
         this.hooks = hooks;
@@ -57,12 +57,11 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         this.hasEffectsOutsideTransaction = declaration.any(
                 method -> method.returnsAsyncResult() || method.replies() || method.takes(Acknowledgment.class));
         // The payloads are decoded already, whatever converters the factory has.
-        if (withoutFilter(adapter) instanceof BatchMessagingMessageListenerAdapter<?, ?> lists) {
+        if (delegate instanceof BatchMessagingMessageListenerAdapter<?, ?> lists) {
             lists.setBatchMessageConverter(new BatchMessagingMessageConverter(null));
             lists.setMessageConverter(new MessagingMessageConverter());
         } else {
-            ((MessagingMessageListenerAdapter<?, ?>) withoutFilter(adapter))
-                    .setMessageConverter(new InvocationConverter());
+            ((MessagingMessageListenerAdapter<?, ?>) delegate).setMessageConverter(new InvocationConverter());
         }
     }
 
@@ -78,6 +77,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         endpoint.setBatchListener(declaration.any(ListenerMethod::takesList));
     }
 
+    /// The [ListenerHooks] apply the filter, before the transaction.
     private static Object withoutFilter(Object adapter) {
         return adapter instanceof DelegatingMessageListener<?> filter ? filter.getDelegate() : adapter;
     }
@@ -111,13 +111,10 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs. A filter that is still
-    /// part of the adapter runs in the transaction, and must not be asked again because of another record.
+    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
     boolean sharesTransactions() {
         return takesLists
-                || (!hasEffectsOutsideTransaction
-                        && hooks.interception().isEmpty()
-                        && !(delegate instanceof DelegatingMessageListener));
+                || (!hasEffectsOutsideTransaction && hooks.interception().isEmpty());
     }
 
     /// @param deliveries     one, unless the method takes lists

@@ -7,12 +7,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.format.support.FormattingConversionService;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -45,18 +47,20 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
             return true;
         }
         // Converters do not reach into a record.
-        var takesRecords = !listener.any(ListenerMethod::takesPlainMessage)
-                && listener.any(method ->
-                        method.recordFormat().filter(RecordFormat::isDecoded).isPresent());
+        var takesRecords = listener.methods().stream()
+                .flatMap(ListenerMethod::messageParameters)
+                .allMatch(parameter -> parameter.recordFormat().isPresent());
         return !takesRecords
                 && (listener.sets(KafkaListener::contentTypeConverter)
                         || hasArgumentConversion(listener)
                         || hasMessageConverter(listener, factory));
     }
 
-    /// As [#convert], but also true where an interceptor or a constructor from text might do it.
+    /// As [#convert], but also true where a customizer, an interceptor or a constructor from text might do it.
+    /// To be called when the containers exist.
     public boolean mayConvert(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
         return convert(listener, factory)
+                || anyContainerHasOwnDeserializer()
                 || (factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> known
                         && (known.getRecordInterceptor() != null || known.getBatchInterceptor() != null))
                 || listener.methods().stream()
@@ -65,10 +69,19 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                                 DefaultConversionService.getSharedInstance().canConvert(String.class, type));
     }
 
+    /// A container does not tell which method it calls.
+    private boolean anyContainerHasOwnDeserializer() {
+        return beans.getBeanProvider(KafkaListenerEndpointRegistry.class).stream()
+                .flatMap(registry -> registry.getListenerContainers().stream())
+                .map(container -> container.getContainerProperties().getKafkaConsumerProperties())
+                .anyMatch(settings -> !Deserializers.VALUE.mayGiveBytes(settings));
+    }
+
     public static void warnOfMissingInbox(ListenerDeclaration listener) {
         LOG.warn(
                 "The listener {} is left to spring-kafka and the application's converter, so it has no inbox and no dead letters."
-                        + " To get them, let it take the message class itself, and name no containerFactory.",
+                        + " If no converter makes its parameter, every message is dropped."
+                        + " For an inbox, let it take the message class itself, and name no containerFactory.",
                 listener);
     }
 
@@ -105,9 +118,12 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
             return true;
         }
         return listener.methods().stream()
-                .flatMap(method -> method.messageClasses().stream())
-                .anyMatch(
-                        type -> converters.canConvert(String.class, type) || converters.canConvert(byte[].class, type));
+                .flatMap(ListenerMethod::messageParameters)
+                .flatMap(parameter -> Stream.of(
+                        TypeDescriptor.valueOf(parameter.payloadClass()),
+                        new TypeDescriptor(parameter.type(), null, null)))
+                .anyMatch(type -> converters.canConvert(TypeDescriptor.valueOf(String.class), type)
+                        || converters.canConvert(TypeDescriptor.valueOf(byte[].class), type));
     }
 
     /// A factory has no getters for its converters, but hands the right one to an endpoint.
@@ -122,6 +138,8 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
             return true;
         } catch (Answer answer) {
             return answer.hasConverter;
+        } catch (RuntimeException e) { // A subclass of the factory may need more of an endpoint than the probe has.
+            return true;
         }
     }
 

@@ -17,9 +17,8 @@ import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 
-/// The beans that Spring Boot gives to the containers of its default factory. They are looked up
-/// late, because the class
-/// that defines one often has a listener too.
+/// The beans that Spring Boot gives to the containers of its default factory. They are looked up late, because the
+/// class that defines one often has a listener too.
 public record ContainerBeans(
         ObjectProvider<RecordFilterStrategy<Object, Object>> filters,
         ObjectProvider<RecordInterceptor<Object, Object>> recordInterceptors,
@@ -66,7 +65,9 @@ public record ContainerBeans(
     public void configure(AbstractMessageListenerContainer<?, ?> container) {
         var settings = container.getContainerProperties();
         if (settings.getConsumerRebalanceListener() == null) {
-            rebalanceListener().ifPresent(settings::setConsumerRebalanceListener);
+            rebalanceListener()
+                    .map(bean -> new SharedRebalanceListener(bean, container.getGroupId()))
+                    .ifPresent(settings::setConsumerRebalanceListener);
         }
         if (settings.getObservationConvention() == null) {
             shared(conventions).ifPresent(settings::setObservationConvention);

@@ -48,8 +48,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         this.backOffs = backOffs;
     }
 
-    /// For an untyped listener. The container acknowledges a record that waits, and the queue keeps the
-    /// offset before it.
+    /// For an untyped listener. The container acknowledges a waiting record, and the queue keeps the offset before it.
     @Override
     public boolean handleOne(
             Exception thrown,
@@ -134,7 +133,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     }
 
     /// What a listener throws arrives wrapped. So this batch has taken effect, and only its offsets are to be committed
-    /// again. Spring would deliver it once more, and in the end make dead letters of all its records. What the
+    /// again. Spring would deliver it once more, and in the end make dead letters of all its records. What a typed
     /// container's `BatchInterceptor` throws is not wrapped either, but then the queue still has the batch.
     private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
         return thrown instanceof KafkaException

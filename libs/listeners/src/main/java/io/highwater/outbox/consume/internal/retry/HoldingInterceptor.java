@@ -5,9 +5,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.RecordInterceptor;
 
-/// Holds back a record whose key waits in the [RetryQueue], and keeps it from the application's
-/// interceptor, which would
-/// take it for handled.
+/// Holds back a record whose key waits in the [RetryQueue], and keeps it from the application's interceptor, which
+/// would take it for handled.
 ///
 /// Thread-safety: any consumer's thread.
 final class HoldingInterceptor<K, V> implements RecordInterceptor<K, V> {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +41,19 @@ public final class HandlerTimeout {
         return run;
     }
 
+    /// Applies the limit to work outside of a transaction.
+    ///
+    /// @param subject what runs, for health and errors
+    /// @throws TransactionTimedOutException after an abort, whatever the work has returned or thrown
+    public <T> T call(String group, String subject, Supplier<T> work) {
+        var run = begin(group, subject);
+        try (run) {
+            return work.get();
+        } finally {
+            run.throwIfAborted();
+        }
+    }
+
     /// If a thread is past the limit, ends its transaction and interrupts it.
     ///
     /// @return whether it is
@@ -71,7 +85,7 @@ public final class HandlerTimeout {
                         run -> run.group, run -> "a handler hangs: " + run.describe(), (one, other) -> one));
     }
 
-    /// One transaction. Its lock keeps an abort from hitting what thread and connection do next.
+    /// One transaction or call. Its lock keeps an abort from hitting what thread and connection do next.
     final class Run implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final long startNs = nowNs.getAsLong();
