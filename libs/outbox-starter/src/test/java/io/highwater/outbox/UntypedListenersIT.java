@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -31,11 +30,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.RecordInterceptor;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.util.Assert;
 
@@ -108,6 +109,26 @@ class UntypedListenersIT {
         assertThat(listening.batched).containsExactly("ann 1", "ann 2");
     }
 
+    @Test
+    void aBatchWhoseInterceptorFailsBeforeAKafkaTransactionIsDeliveredAgain() {
+        var producers =
+                new DefaultKafkaProducerFactory<>(kafka.getProducerFactory().getConfigurationProperties());
+        producers.setTransactionIdPrefix("untyped-");
+        var container = containers.getListenerContainer("transacted");
+        container.getContainerProperties().setKafkaAwareTransactionManager(new KafkaTransactionManager<>(producers));
+        send("transacted", "ann 1", "ann 2");
+
+        container.start();
+
+        try {
+            eventually().until(() -> committed("transacted") == 2);
+            assertThat(listening.transacted).containsExactly("ann 1", "ann 2");
+        } finally {
+            container.stop();
+            producers.destroy();
+        }
+    }
+
     /// The first word of each value is its key.
     private void send(String topic, String... values) {
         for (var value : values) {
@@ -134,6 +155,7 @@ class UntypedListenersIT {
         final List<String> keyed = new CopyOnWriteArrayList<>();
         final List<String> behind = new CopyOnWriteArrayList<>();
         final List<String> batched = new CopyOnWriteArrayList<>();
+        final List<String> transacted = new CopyOnWriteArrayList<>();
         volatile boolean isMended;
 
         /// A second one makes Spring Boot use neither.
@@ -160,12 +182,12 @@ class UntypedListenersIT {
             };
         }
 
-        /// It fails once, with an exception that a failed commit also has.
+        /// It fails once for each batch listener, with an exception that a failed commit also has.
         @Bean
         static BatchInterceptor<Object, Object> failingOnce() {
-            var hasFailed = new AtomicBoolean();
+            var toFail = new CopyOnWriteArrayList<>(List.of("batched", "transacted"));
             return (records, consumer) -> {
-                if (records.records("batched").iterator().hasNext() && !hasFailed.getAndSet(true)) {
+                if (toFail.remove(consumer.groupMetadata().groupId())) {
                     throw new SerializationException("not yet");
                 }
                 return records;
@@ -175,6 +197,11 @@ class UntypedListenersIT {
         @KafkaListener(id = "batched", topics = "batched", batch = "true", autoStartup = "false")
         void batched(List<byte[]> values) {
             values.forEach(value -> batched.add(new String(value, UTF_8)));
+        }
+
+        @KafkaListener(id = "transacted", topics = "transacted", batch = "true", autoStartup = "false")
+        void transacted(List<byte[]> values) {
+            values.forEach(value -> transacted.add(new String(value, UTF_8)));
         }
 
         @KafkaListener(id = "keyed", topics = "keyed", autoStartup = "false")

@@ -194,6 +194,7 @@ interface AttributeForms {
     }
 
     /// It is declared for the records of other listeners, but reads only a header.
+    @Row(warning = "whose value it got as byte[]")
     class FilterOfOtherClasses extends WithoutAnn {
         @Bean
         static RecordFilterStrategy<Long, Duration> notAnn() {
@@ -378,6 +379,13 @@ interface AttributeForms {
     class FactoryThatCannotDecode extends Form {
         @KafkaListener(topics = TOPIC, containerFactory = "kafkaListenerContainerFactory")
         void on(Visit visit) {}
+
+        @KafkaListener(
+                topics = TOPIC,
+                groupId = "other",
+                autoStartup = "false",
+                properties = "value.deserializer=org.apache.kafka.common.serialization.StringDeserializer")
+        void other(String text) {}
     }
 
     class SeekAware extends Form implements ConsumerSeekAware {

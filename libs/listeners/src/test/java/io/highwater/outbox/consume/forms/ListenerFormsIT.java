@@ -214,6 +214,20 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
+    @Tag("full")
+    @Test
+    void aTombstoneThatAFilterCannotReadIsNotRetried() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        PRODUCER.send(new ProducerRecord<>(name, "key", null)).get();
+        sendVisit("bob");
+
+        application(FilterWithCheckedException.class)
+                .withPropertyValues("highwater.listener.attempts=1000")
+                .run(context -> awaitEffects(List.of("bob")));
+
+        assertThat(deadLetterCount()).isOne();
+    }
+
     abstract static class Filtered extends Form {
         @KafkaListener(topics = TOPIC, filter = "filter")
         void on(Visit visit) {

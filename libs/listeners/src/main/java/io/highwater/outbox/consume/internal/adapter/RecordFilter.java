@@ -8,10 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 
 /// Applies a `RecordFilterStrategy` before the transaction. It asks once about each fetched record, because a filter
@@ -19,10 +22,13 @@ import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 ///
 /// Thread-safety: any thread.
 final class RecordFilter {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordFilter.class);
+
     private final RecordFilterStrategy<Object, Object> strategy;
     private final RecordView view;
     private final HookInvoker invoker;
     private final boolean isShared;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Map<ConsumerRecord<?, ?>, Boolean> passes = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param isShared whether it is meant for all listeners, and not named by this one
@@ -76,12 +82,20 @@ final class RecordFilter {
         return verdicts;
     }
 
-    /// A listener's own filter may discard a tombstone, a foreign record or another type by its key or headers. If the
-    /// filter needs the value, the record is left to the listener.
+    /// A listener's own filter may discard a tombstone, a foreign record or another type. If the filter fails for lack
+    /// of the value or of a header, the record is left to the listener.
     private boolean passesUndecoded(ConsumerRecord<byte[], byte[]> record) {
         try {
-            return !keptOf(List.of(view.showUndecoded(record))).isEmpty();
-        } catch (ClassCastException e) {
+            var isKept = !keptOf(List.of(view.showUndecoded(record))).isEmpty();
+            if (!isKept && record.value() != null && !hasWarned.getAndSet(true)) {
+                LOG.warn(
+                        "The filter {} of the group {} has discarded {}, whose value it got as byte[]. Such a record becomes no dead letter, and further ones are not logged.",
+                        invoker.hook(),
+                        invoker.group(),
+                        RecordFailure.position(record));
+            }
+            return isKept;
+        } catch (ClassCastException | NullPointerException e) {
             return true;
         }
     }

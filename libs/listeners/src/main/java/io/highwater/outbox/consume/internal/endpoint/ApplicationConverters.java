@@ -74,7 +74,7 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
         return beans.getBeanProvider(KafkaListenerEndpointRegistry.class).stream()
                 .flatMap(registry -> registry.getListenerContainers().stream())
                 .map(container -> container.getContainerProperties().getKafkaConsumerProperties())
-                .anyMatch(settings -> !Deserializers.VALUE.mayGiveBytes(settings));
+                .anyMatch(Deserializers.VALUE::mayDecode);
     }
 
     public static void warnOfMissingInbox(ListenerDeclaration listener) {

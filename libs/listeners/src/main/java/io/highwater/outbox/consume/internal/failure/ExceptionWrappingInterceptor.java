@@ -2,15 +2,14 @@ package io.highwater.outbox.consume.internal.failure;
 
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CompositeBatchInterceptor;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 
-/// Wraps a `KafkaException` of an untyped listener's batch interceptor. The [RetainingErrorHandler] would otherwise
-/// take it for a failed commit, and acknowledge a batch that the listener has not seen.
+/// Marks what an untyped listener's batch interceptor throws. The [RetainingErrorHandler] would otherwise take it for a
+/// failure of the consumer, and go on behind a batch that the listener has not seen.
 public final class ExceptionWrappingInterceptor<K, V> extends CompositeBatchInterceptor<K, V> {
     private ExceptionWrappingInterceptor(BatchInterceptor<K, V> delegate) {
         super(delegate);
@@ -27,8 +26,15 @@ public final class ExceptionWrappingInterceptor<K, V> extends CompositeBatchInte
     public @Nullable ConsumerRecords<K, V> intercept(ConsumerRecords<K, V> records, Consumer<K, V> consumer) {
         try {
             return super.intercept(records, consumer);
-        } catch (KafkaException e) {
-            throw new ListenerExecutionFailedException("The batch interceptor threw an exception", e);
+        } catch (Exception e) { // Kotlin also throws checked exceptions here.
+            throw new InterceptorFailedException(e);
+        }
+    }
+
+    @SuppressWarnings("serial")
+    static final class InterceptorFailedException extends ListenerExecutionFailedException {
+        InterceptorFailedException(Exception cause) {
+            super("The batch interceptor threw an exception", cause);
         }
     }
 }

@@ -107,6 +107,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
 
     /// After a rebalance the container commits between a poll and the listener. If that is broken off, it drops the
     /// polled records, and the position is beyond them. Other commits fail alike, and then records are read twice.
+    /// The container also drops a poll whose interceptor fails before a Kafka transaction.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
@@ -118,7 +119,9 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
-        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
+        var rewound = !(thrown instanceof TimeoutException
+                || thrown instanceof WakeupException
+                || thrown instanceof ExceptionWrappingInterceptor.InterceptorFailedException);
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);
         }
