@@ -228,14 +228,14 @@ interface AttributeForms {
 
     class FilterFromEnhancer extends FilterOfMessages {
         @Bean
-        static RecordFilterStrategy<String, Visit> nobody() {
+        static RecordFilterStrategy<String, Visit> keepAll() {
             return record -> false;
         }
 
         @Bean
         static AnnotationEnhancer enhancer() {
             return (attributes, element) -> {
-                attributes.put("filter", "nobody");
+                attributes.put("filter", "keepAll");
                 return attributes;
             };
         }

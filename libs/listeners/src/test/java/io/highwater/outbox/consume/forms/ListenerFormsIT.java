@@ -16,10 +16,12 @@ import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.Admin;
@@ -151,7 +153,7 @@ class ListenerFormsIT {
     @Test
     void aListIsOneCallAndOnlyItsFailingMessageBecomesADeadLetter() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
-        for (var patient : List.of("ann", "nobody", "ann", "bob")) {
+        for (var patient : List.of("ann", "unknown", "ann", "bob")) {
             sendVisit(patient);
         }
 
@@ -160,7 +162,7 @@ class ListenerFormsIT {
                 .run(context -> {
                     awaitEffects(List.of("ann", "bob"));
                     assertThat(context.getBean(Form.class).notes)
-                            .containsExactly("ann nobody bob", "ann", "nobody", "bob");
+                            .containsExactly("ann unknown bob", "ann", "unknown", "bob");
                 });
 
         assertThat(deadLetterCount()).isOne();
@@ -203,7 +205,7 @@ class ListenerFormsIT {
     @Test
     void aCheckedExceptionOfAFilterFailsOnlyItsRecord() throws Exception {
         ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
-        for (var patient : List.of("ann", "nobody", "bob")) {
+        for (var patient : List.of("ann", "unknown", "bob")) {
             sendVisit(patient);
         }
 
@@ -228,10 +230,34 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
+    @Tag("full")
+    @Test
+    void aFilterThatFailsWithinAPollIsNotAskedAgainAboutEarlierRecords() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        sendVisit("ann");
+        sendVisit("bob");
+
+        application(FilterOfRepetitions.class).run(context -> awaitEffects(List.of("ann", "bob")));
+    }
+
     abstract static class Filtered extends Form {
         @KafkaListener(topics = TOPIC, filter = "filter")
         void on(Visit visit) {
             write(visit.patient());
+        }
+    }
+
+    static class FilterOfRepetitions extends Filtered {
+        @Bean
+        static RecordFilterStrategy<String, Visit> filter() {
+            var seen = new HashSet<Long>();
+            var hasFailed = new AtomicBoolean();
+            return record -> {
+                if (record.offset() == 1 && !hasFailed.getAndSet(true)) {
+                    throw new IllegalStateException("the cache does not answer");
+                }
+                return !seen.add(record.offset());
+            };
         }
     }
 
@@ -247,7 +273,7 @@ class ListenerFormsIT {
     static class FilterWithCheckedException extends Filtered {
         @Bean
         static RecordFilterStrategy<String, Visit> filter() {
-            return record -> record.value().patient().equals("nobody") && throwUndeclared(new IOException("unknown"));
+            return record -> record.value().patient().equals("unknown") && throwUndeclared(new IOException("unknown"));
         }
 
         /// As Kotlin and Lombok do.
@@ -271,7 +297,7 @@ class ListenerFormsIT {
             var patients = visits.stream().map(Visit::patient).toList();
             notes.add(String.join(" ", patients));
             patients.forEach(this::write);
-            assertThat(patients).doesNotContain("nobody");
+            assertThat(patients).doesNotContain("unknown");
         }
     }
 

@@ -15,7 +15,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
+import org.springframework.util.ClassUtils;
 
 /// Applies a `RecordFilterStrategy` before the transaction. It asks once about each fetched record, because a filter
 /// that remembers what it has seen would discard a retry.
@@ -28,6 +30,7 @@ final class RecordFilter {
     private final RecordView view;
     private final HookInvoker invoker;
     private final boolean isShared;
+    private final boolean overridesFilterBatch;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Map<ConsumerRecord<?, ?>, Boolean> passes = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -38,6 +41,9 @@ final class RecordFilter {
         this.view = view;
         this.invoker = invoker;
         this.isShared = isShared;
+        this.overridesFilterBatch = ClassUtils.getMethod(AopUtils.getTargetClass(strategy), "filterBatch", List.class)
+                        .getDeclaringClass()
+                != RecordFilterStrategy.class;
     }
 
     /// Returns the records that are not discarded.
@@ -49,8 +55,16 @@ final class RecordFilter {
         var originals = fetched.stream().collect(Collectors.toMap(RecordFailure::position, Function.identity()));
         Function<ConsumerRecord<?, ?>, @Nullable Boolean> verdict =
                 record -> passes.get(originals.get(RecordFailure.position(record)));
-        ask(intercepted.stream().filter(record -> verdict.apply(record) == null).toList())
-                .forEach((position, isKept) -> passes.put(originals.get(position), isKept));
+        var unjudged = intercepted.stream()
+                .filter(record -> verdict.apply(record) == null)
+                .toList();
+        // With one record in each call, an exception does not take the earlier verdicts with it.
+        var batches = overridesFilterBatch
+                ? List.of(unjudged)
+                : unjudged.stream().map(List::of).toList();
+        for (var batch : batches) {
+            ask(batch).forEach((position, isKept) -> passes.put(originals.get(position), isKept));
+        }
         return intercepted.stream()
                 .filter(record -> !Boolean.FALSE.equals(verdict.apply(record)))
                 .toList();
