@@ -47,7 +47,9 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('pom.xml') }}
           restore-keys: maven-
-      - run: .ci/run
+      # The job has the socket of the host's Docker, but not its loopback and folders, which the container tests need. So the
+      # gate uses the embedded servers. The variable is not in env, where the runner's own docker commands would see it.
+      - run: DOCKER_HOST=unix:///dev/null .ci/run
       - name: Keep the reports and logs
         if: failure()
         uses: actions/upload-artifact@v6

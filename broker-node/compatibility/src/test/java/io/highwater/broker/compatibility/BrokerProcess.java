@@ -33,6 +33,7 @@ public final class BrokerProcess implements AutoCloseable {
 
     private static final Duration START = Duration.ofSeconds(60);
 
+    private final List<String> parent;
     private final Path directory;
     private final int port;
     private final int controllerPort;
@@ -40,7 +41,8 @@ public final class BrokerProcess implements AutoCloseable {
     private final List<String> overrides;
     private Process process;
 
-    private BrokerProcess(Path directory, int port, List<String> overrides) {
+    private BrokerProcess(List<String> parent, Path directory, int port, List<String> overrides) {
+        this.parent = parent;
         this.directory = directory;
         this.port = port;
         this.overrides = overrides;
@@ -50,7 +52,12 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     public static BrokerProcess start(Path directory, String... overrides) {
-        var broker = new BrokerProcess(directory, ReservedPorts.take(), List.of(overrides));
+        return startUnder(List.of(), directory, overrides);
+    }
+
+    /// @param parent a command that runs the JVM as its child and ends with it, such as `strace`
+    static BrokerProcess startUnder(List<String> parent, Path directory, String... overrides) {
+        var broker = new BrokerProcess(parent, directory, ReservedPorts.take(), List.of(overrides));
         broker.awaitListening();
         return broker;
     }
@@ -79,7 +86,7 @@ public final class BrokerProcess implements AutoCloseable {
             own.put("node.id", Integer.toString(id));
             own.put("controller.quorum.voters", voters);
             Path home = Files.createDirectories(directory.resolve("node-" + id));
-            cluster.add(new BrokerProcess(home, ports.get(id - 1), overrides(own)));
+            cluster.add(new BrokerProcess(List.of(), home, ports.get(id - 1), overrides(own)));
         }
         cluster.forEach(BrokerProcess::awaitJoined);
         return List.copyOf(cluster);
@@ -104,17 +111,14 @@ public final class BrokerProcess implements AutoCloseable {
         return port;
     }
 
-    long pid() {
-        return process.pid();
-    }
-
     public Path logDirectory() {
         return directory.resolve("data");
     }
 
     /// What a power cut does to a process: no shutdown hook, no flush.
     public void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+        jvm().destroyForcibly();
+        process.waitFor();
     }
 
     public void restart() {
@@ -124,7 +128,7 @@ public final class BrokerProcess implements AutoCloseable {
 
     /// Ends it as an operator would, with SIGTERM; returns its exit code.
     public int stop() throws InterruptedException {
-        process.destroy();
+        jvm().destroy();
         return process.waitFor();
     }
 
@@ -158,6 +162,12 @@ public final class BrokerProcess implements AutoCloseable {
         stop();
     }
 
+    private ProcessHandle jvm() {
+        return parent.isEmpty()
+                ? process.toHandle()
+                : process.children().findAny().orElseGet(process::toHandle);
+    }
+
     private Process launch() {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -177,6 +187,7 @@ public final class BrokerProcess implements AutoCloseable {
                 .ifPresent(file -> command.add(1, "-Djava.security.krb5.conf=" + file));
         overrides.forEach(
                 override -> command.addAll(List.of("--override", override.replace("{port}", Integer.toString(port)))));
+        command.addAll(0, parent);
         try {
             return new ProcessBuilder(command)
                     .directory(directory.toFile())

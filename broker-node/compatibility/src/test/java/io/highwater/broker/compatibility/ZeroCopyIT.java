@@ -51,24 +51,21 @@ class ZeroCopyIT {
     @ValueSource(booleans = {false, true})
     void plaintextConsumerIsServedBySendfile(boolean isShared) throws IOException, InterruptedException {
         Command.installed("", Map.of(), List.of("strace", "-V")).succeeded();
-        try (BrokerProcess broker = BrokerProcess.start(directory)) {
+        Path trace = directory.resolve("strace.out");
+        // strace starts the broker, because Ubuntu's ptrace_scope lets a process trace only its descendants.
+        var strace = List.of("strace", "-f", "--seccomp-bpf", "-e", "trace=/^sendfile", "-o", trace.toString());
+        try (BrokerProcess broker = BrokerProcess.startUnder(strace, directory)) {
             produce(broker);
-            Path trace = directory.resolve("strace.out");
-            Process strace = attach(broker, trace);
             if (isShared) {
                 consumeShared(broker);
             } else {
                 consume(broker);
             }
-            strace.destroy();
-            strace.waitFor();
 
-            long sent = bytesSent(trace);
-
-            assertThat(sent).isGreaterThanOrEqualTo((long) RECORDS * RECORD_BYTES);
             assertThat(broker.metric(ZERO_COPY)).isGreaterThanOrEqualTo((double) RECORDS * RECORD_BYTES);
             assertThat(broker.metric(FETCHED)).isEqualTo(broker.metric(ZERO_COPY));
         }
+        assertThat(bytesSent(trace)).isGreaterThanOrEqualTo((long) RECORDS * RECORD_BYTES);
     }
 
     @Test
@@ -134,25 +131,6 @@ class ZeroCopyIT {
                                 .setName("__cluster_metadata")
                                 .setPartitions(List.of(snapshot)))))
                 .build(ApiKeys.FETCH_SNAPSHOT.latestVersion());
-    }
-
-    private static Process attach(BrokerProcess broker, Path trace) throws IOException {
-        Path messages = trace.resolveSibling("strace.err");
-        Process strace = new ProcessBuilder(
-                        "strace",
-                        "-f",
-                        "-e",
-                        "trace=sendfile,sendfile64",
-                        "-o",
-                        trace.toString(),
-                        "-p",
-                        String.valueOf(broker.pid()))
-                .redirectErrorStream(true)
-                .redirectOutput(messages.toFile())
-                .start();
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> Files.readString(messages).contains("attached"));
-        return strace;
     }
 
     private static long bytesSent(Path trace) throws IOException {
