@@ -268,8 +268,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The platform has Connect until ConsoleIT secures it, and nothing is killed before. -->
-          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <excluded.tags>${failsafe.excluded.tags}</excluded.tags>
             <runner.jar>${project.basedir}/../runner/target/runner.jar</runner.jar>

@@ -27,6 +27,7 @@ class ChaosIT {
 
     @Test
     void everyPromiseIsKeptThoughEveryProcessIsKilled() throws Exception {
+        platform.awaitClassArchive();
         var processes = platform.directory().processes();
         var said = new ByteArrayOutputStream();
         int exitCode;
@@ -58,10 +59,7 @@ class ChaosIT {
                         .as("%s was killed", process)
                         .containsPattern("(?m)^%s +[1-9]".formatted(process)));
         assertThat(report).as("every order was decided in time").doesNotContain("TIMED_OUT");
-        await().alias("every process is back").atMost(Duration.ofMinutes(5)).untilAsserted(() -> {
-            Platform.Result status = platform.runner(Duration.ofMinutes(1), "status");
-            assertThat(status.exitCode()).as(status.output()).isZero();
-        });
+        platform.awaitHealth();
         new Insights(platform).assertAgreeWithTheOrderDatabase();
     }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,10 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The JVM passes over an archive that does not fit without a word, so this looks at the processes.
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
-@DisabledIfSystemProperty(
-        named = "platform.secure",
-        matches = "true",
-        disabledReason = "needs a restart of the platform")
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class ClassArchiveIT {
@@ -32,6 +27,13 @@ class ClassArchiveIT {
     @ParameterizedTest
     @ValueSource(strings = {ShopServices.ORDER, ShopServices.NOTIFICATION, ShopServices.DEAD_LETTER_WORKER})
     void afterARestartTheServicesWithJpaShareOneArchive(String service) throws IOException {
+        platform.awaitClassArchive();
+        // In the full tier, ChaosIT has restarted the service already.
+        if (archivesOf(service).isEmpty()) {
+            platform.kill(service);
+            platform.awaitHealth();
+        }
+
         assertThat(archivesOf(service)).containsExactly("order-service");
     }
 

@@ -29,7 +29,7 @@ class ConnectTrials {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final String COPY = "connect-orders_events";
 
-    private final Platform platform = Platform.running();
+    private final Platform platform = Platform.running().separated();
     private final Ports ports = platform.directory().ports();
     private final Path data = platform.directory().folder("connect");
 

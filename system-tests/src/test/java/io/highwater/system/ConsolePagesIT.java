@@ -39,7 +39,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/// The console of the platform as `./highwater up` starts it, in a browser. No test reloads a page to see a change.
+/// The console of the platform as `./highwater up --light` starts it, in a browser. No test reloads
+/// a page to see a change.
 @EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @ExtendWith(PlatformLifecycle.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

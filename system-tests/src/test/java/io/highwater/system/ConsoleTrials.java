@@ -37,7 +37,7 @@ class ConsoleTrials {
         })
         """;
 
-    private final Platform platform = Platform.running();
+    private final Platform platform = Platform.running().separated();
 
     @Test
     void measure() throws Exception {

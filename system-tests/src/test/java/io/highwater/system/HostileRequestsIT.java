@@ -37,7 +37,7 @@ class HostileRequestsIT {
     /// For classes, pools and caches that the first requests of a kind bring into being.
     private static final long MARGIN = 24 * 1024 * 1024;
 
-    private final RunDirectory directory = Platform.running().directory();
+    private final RunDirectory directory = Platform.running().secured().directory();
     private final Optional<String> token = Addresses.in(directory).token();
     private final HttpClient http = HttpClient.newHttpClient();
 

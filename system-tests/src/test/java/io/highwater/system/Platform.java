@@ -48,8 +48,12 @@ final class Platform implements AutoCloseable {
     private static final boolean WITH_CONNECT =
             FOR_FULL_TIER && !"false".equals(System.getProperty("platform.connect"));
 
-    /// The full tier kills single services. `-Dplatform.light=true` runs any test with the applications in one JVM.
-    private static final boolean LIGHT = !FOR_FULL_TIER || Boolean.getBoolean("platform.light");
+    /// `-Dplatform.light=false` gives each application its own JVM from the start.
+    private static final boolean LIGHT = !"false".equals(System.getProperty("platform.light"));
+
+    /// These JVMs end before C2 pays off, and [ImagesIT] starts each program with the bytecode verifier.
+    private static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
     /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
@@ -79,11 +83,13 @@ final class Platform implements AutoCloseable {
 
     /// One of a test's own, beside the one that all tests share.
     static Platform startOn(Cluster cluster, Path data, int portOffset) {
-        return start(data, PORT_OFFSET + portOffset, cluster, false);
+        return start(data, PORT_OFFSET + portOffset, cluster, false, false);
     }
 
-    /// One of a test's own, on bundled brokers, which the test starts with [#up].
+    /// One of a test's own, on bundled brokers, which the test starts with [#up]. It replaces the shared one, so
+    /// [PlatformClassOrderer] must put the test last.
     static Platform stopped(Path data, int portOffset, Map<String, String> environment) {
+        closeShared();
         return new Platform(data, PORT_OFFSET + portOffset, new BundledBrokers(), environment);
     }
 
@@ -153,23 +159,47 @@ final class Platform implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/%s".formatted(directory().ports().of(Ports.POSTGRES), name);
     }
 
-    /// The same platform after a restart with `--secure`, with all that it has stored, and without Connect.
-    Platform secured() {
-        if (!directory().secrets().isSecured()) {
-            awaitClassArchive();
-            run(Duration.ofMinutes(2), List.of("down"));
-            // The other archives would cost more than they save before the tests end.
-            up("--secure", "--light=" + LIGHT, "--connect=false", "--no-class-archives");
+    /// The same platform with a JVM for each application, for tests that kill one.
+    Platform separated() {
+        if (directory().layout().light()) {
+            restart("--connect=" + WITH_CONNECT);
         }
         return this;
     }
 
-    /// The first one, from which three services start with half of the work.
-    private void awaitClassArchive() {
+    /// The same platform after a restart with `--secure`, with all that it has stored. Each application has its own
+    /// JVM,
+    /// and Connect is left out.
+    Platform secured() {
+        if (!directory().secrets().isSecured() || directory().layout().light()) {
+            restart("--secure");
+        }
+        return this;
+    }
+
+    private void restart(String option) {
+        run(Duration.ofMinutes(2), List.of("down"));
+        up(option);
+    }
+
+    /// The first one, from which the services with JPA start with half of the work.
+    void awaitClassArchive() {
         await().alias("the runner has archived the classes of order-service")
                 .atMost(START)
                 .until(() -> !Files.exists(directory().folder("run").resolve("order-service.classes"))
                         || log("platform").contains("archived the classes of order-service"));
+    }
+
+    /// Of every process, by the runner's `status`.
+    void awaitHealth() {
+        await().alias("every process is back")
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> {
+                    Result status = runner(Duration.ofMinutes(1), "status");
+                    assertThat(status.exitCode()).as(status.output()).isZero();
+                });
     }
 
     /// One call of the runner, to its end.
@@ -205,13 +235,13 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    private static Platform start(Path data, int portOffset, Cluster cluster, boolean withConnect) {
+    private static Platform start(Path data, int portOffset, Cluster cluster, boolean withConnect, boolean isLight) {
         System.out.println("The platform runs on: " + cluster.name());
         var platform = new Platform(data, portOffset, cluster);
         platform.up(
                 "--secure=" + Boolean.getBoolean("platform.secure"),
                 "--connect=" + withConnect,
-                "--light=" + LIGHT,
+                "--light=" + isLight,
                 "--no-class-archives=" + !FOR_FULL_TIER);
         return platform;
     }
@@ -232,7 +262,6 @@ final class Platform implements AutoCloseable {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-jar",
                 Path.of(System.getProperty("runner.jar")).normalize().toString()));
@@ -250,7 +279,8 @@ final class Platform implements AutoCloseable {
             builder.environment().putAll(cluster.environment());
             builder.environment().putAll(environment);
 
-            builder.environment().merge("JAVA_TOOL_OPTIONS", LOCALE, (given, locale) -> given + " " + locale);
+            builder.environment()
+                    .merge("JAVA_TOOL_OPTIONS", LOCALE + " " + QUICK_START, (given, ours) -> ours + " " + given);
             Process handle = builder.start();
             if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 handle.destroyForcibly();
@@ -288,14 +318,14 @@ final class Platform implements AutoCloseable {
                 var platform = new Platform(data, PORT_OFFSET, new BundledBrokers());
                 return platform.runner(Duration.ofMinutes(1), "status").exitCode() == 0
                         ? platform
-                        : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT);
+                        : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT, LIGHT);
             }
             // An earlier run has left the build's own folder secured.
             if (data.getParent().endsWith("target")) {
                 emptyFolder(data.getFileName().toString());
             }
             Platform started =
-                    start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")), WITH_CONNECT);
+                    start(data, PORT_OFFSET, Cluster.asConfigured(data.resolve("apache-kafka")), WITH_CONNECT, LIGHT);
             SHARED.set(started);
             return started;
         }

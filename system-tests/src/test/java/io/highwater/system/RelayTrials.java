@@ -16,7 +16,7 @@ class RelayTrials {
     private static final int ROWS = 20_000;
     private static final int KILLS = 30;
 
-    private final Platform platform = Platform.running();
+    private final Platform platform = Platform.running().separated();
 
     /// Each kill comes while rows flow, after those of the kill before have arrived.
     @Test

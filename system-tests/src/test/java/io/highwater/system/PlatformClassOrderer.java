@@ -1,0 +1,44 @@
+package io.highwater.system;
+
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.ClassDescriptor;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.ClassOrdererContext;
+
+/// Orders the tests so that the shared platform restarts once, and later platforms start from its class archives.
+final class PlatformClassOrderer implements ClassOrderer {
+    /// The place of all classes that are not listed. They find the platform as it started: with Connect, and not
+    /// secured.
+    private static final Class<?> OTHERS = Object.class;
+
+    private static final List<Class<?>> ORDER = List.of(
+            // These need no platform.
+            AlertRulesIT.class,
+            ImagesIT.class,
+            OTHERS,
+            // These need the secured platform.
+            HostileRequestsIT.class,
+            ConsoleIT.class,
+            CheckoutBudgetIT.class,
+            ChaosIT.class,
+            ClassArchiveIT.class,
+            BrokenLinksIT.class,
+            BackupIT.class,
+            AccessIT.class,
+            // These replace the shared platform with their own.
+            LightPlatformIT.class,
+            InstancesIT.class,
+            TenantTrials.class);
+
+    @Override
+    public void orderClasses(ClassOrdererContext context) {
+        context.getClassDescriptors()
+                .sort(Comparator.comparingInt(PlatformClassOrderer::position)
+                        .thenComparing(ClassDescriptor::getDisplayName, Comparator.reverseOrder()));
+    }
+
+    private static int position(ClassDescriptor test) {
+        return ORDER.indexOf(ORDER.contains(test.getTestClass()) ? test.getTestClass() : OTHERS);
+    }
+}
