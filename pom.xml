@@ -130,8 +130,10 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <lint.deprecation>deprecation</lint.deprecation>
-    <!-- For programs and tests alike. -->
-    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
+    <!-- Error Prone's default checks take twice as long as javac. They run with the full tier, and with a test that is named. -->
+    <errorprone.defaults>-XepDisableAllChecks</errorprone.defaults>
+    <!-- For programs and tests alike, in both tiers. -->
+    <errorprone.options>${errorprone.defaults} -XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
     <!-- Tests that have findings and are not checked. Take a file off when you mend it; add none. No white space. -->
     <errorprone.unchecked.tests><!--
       -->boot/ComposeConnectionIT|boot/ServiceConnectionIT|cleanup/OffsetMapTest|command/CopyIT|<!--
@@ -1025,11 +1027,12 @@
         <module>build/archives</module>
       </modules>
     </profile>
-    <!-- All tests. With -Dgroups=full, only those that mvn verify leaves out. -->
+    <!-- All tests and checks. With -Dgroups=full, only those that mvn verify leaves out. -->
     <profile>
       <id>full</id>
       <properties>
         <excluded.tags/>
+        <errorprone.defaults/>
       </properties>
     </profile>
     <!-- A test that is named runs whatever its tier. -->
@@ -1042,6 +1045,7 @@
       </activation>
       <properties>
         <surefire.excluded.tags/>
+        <errorprone.defaults/>
       </properties>
     </profile>
     <profile>
@@ -1053,6 +1057,7 @@
       </activation>
       <properties>
         <failsafe.excluded.tags/>
+        <errorprone.defaults/>
       </properties>
     </profile>
     <!-- The full tier, its random tests with more of their fixed seeds, and the long variants of others. -->
@@ -1060,6 +1065,7 @@
       <id>long</id>
       <properties>
         <excluded.tags/>
+        <errorprone.defaults/>
         <test.module.seconds>0</test.module.seconds>
         <test.system.seconds>0</test.system.seconds>
       </properties>

@@ -41,7 +41,7 @@
         <configuration>
           <!-- Blocking work runs on virtual threads that the simulation schedules itself. Of those that wait for ever at
                the end of a history nothing must remain. -->
-          <argLine>${test.jvm.arguments} --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
+          <argLine>${test.jvm.arguments} -Xmx1g --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
         </configuration>
       </plugin>
     </plugins>

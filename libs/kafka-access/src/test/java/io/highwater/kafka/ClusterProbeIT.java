@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Against one real node with users and ACLs: ann may do everything, bob nothing.
+@Tag("full")
 @Timeout(60)
 class ClusterProbeIT {
     private static final Map<String, String> ANN = user("ann", "secret of ann");

@@ -92,6 +92,8 @@ record Certificates(Secrets secrets, List<String> furtherHosts) {
         Path store = secrets.folder().resolve(STORE);
         var keytool = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                // Compiling with C2 would take more than half of its processor time.
+                "-J-XX:TieredStopAtLevel=1",
                 "-genkeypair",
                 "-keystore",
                 store.toString(),

@@ -56,10 +56,12 @@ class CommandsTest {
     @FieldSource("COMPLETE")
     @Tag("full")
     void aCommandRefusesTheOptionsOfOthers(String call) {
+        CommandLine line = Commands.line();
+
         COMPLETE.stream()
                 .flatMap(other -> names(other).stream())
                 .filter(option -> !names(call).contains(option))
-                .forEach(option -> assertThatThrownBy(() -> options(call + " " + option))
+                .forEach(option -> assertThatThrownBy(() -> line.parseArgs((call + " " + option).split(" ")))
                         .as(option)
                         .isInstanceOf(UnmatchedArgumentException.class));
     }

@@ -63,7 +63,7 @@ class SagaSimulationTest {
     private void random(boolean operators) {
         var only = Long.getLong("sim.seed");
         long first = only == null ? 1 : only;
-        long last = only == null ? Long.getLong("sim.seeds", 3_000) : only;
+        long last = only == null ? Long.getLong("sim.seeds", 600) : only;
         for (long seed = first; seed <= last; seed++) {
             try {
                 var world = new SimulatedWorld(definition, Chooser.random(seed), MANY_FAULTS);

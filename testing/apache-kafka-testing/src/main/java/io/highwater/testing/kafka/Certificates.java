@@ -38,6 +38,7 @@ public record Certificates(Path directory) {
         Path log = directory.resolve(party + ".log");
         var keytool = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1",
                 "-genkeypair",
                 "-keystore",
                 keyStore(party).toString(),
