@@ -130,7 +130,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <lint.deprecation>deprecation</lint.deprecation>
-    <!-- Error Prone's default checks take twice as long as javac. They run with the full tier, and with a test that is named. -->
+    <!-- Error Prone's default checks take twice as long as javac. They check what the full tier or a named test compiles. -->
     <errorprone.defaults>-XepDisableAllChecks</errorprone.defaults>
     <!-- For programs and tests alike, in both tiers. -->
     <errorprone.options>${errorprone.defaults} -XepDisableWarningsInGeneratedCode -Xep:MissingOverride:ERROR -Xep:ReferenceEquality:ERROR -Xep:DefaultCharset:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AssignmentExpression:OFF -Xep:EqualsGetClass:ERROR -Xep:NarrowCalculation:ERROR -Xep:IntLongMath:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:WaitNotInLoop:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</errorprone.options>
@@ -1089,6 +1089,7 @@
                 <hostile.rounds>15</hostile.rounds>
                 <kill.rounds>100</kill.rounds>
                 <chaos.seconds>600</chaos.seconds>
+                <platform.quick>false</platform.quick>
                 <folders.all>true</folders.all>
                 <gaps.all>true</gaps.all>
                 <listener.seeds>30</listener.seeds>

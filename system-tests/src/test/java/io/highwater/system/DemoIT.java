@@ -102,6 +102,10 @@ class DemoIT {
     @Test
     @Tag("full")
     void everyProcessListensOnTheLoopbackAddressOnly() {
+        assertListensOnLoopbackOnly(platform);
+    }
+
+    static void assertListensOnLoopbackOnly(Platform platform) {
         var ports = platform.directory().ports();
 
         assertThat(ports.byName())

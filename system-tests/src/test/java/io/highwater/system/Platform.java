@@ -51,9 +51,10 @@ final class Platform implements AutoCloseable {
     /// `-Dplatform.light=false` gives each application its own JVM from the start.
     private static final boolean LIGHT = !"false".equals(System.getProperty("platform.light"));
 
-    /// These JVMs end before C2 pays off, and [ImagesIT] starts each program with the bytecode verifier.
-    private static final String QUICK_START =
-            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+    /// These JVMs end before C2 pays off. [ImagesIT] and `-Plong` start the programs with the bytecode verifier.
+    private static final String QUICK_START = "false".equals(System.getProperty("platform.quick"))
+            ? ""
+            : "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
     /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
@@ -64,6 +65,7 @@ final class Platform implements AutoCloseable {
     private final int portOffset;
     private final Cluster cluster;
     private final Map<String, String> environment;
+    private volatile String javaOptions = LOCALE + " " + QUICK_START;
 
     private Platform(Path data, int portOffset, Cluster cluster) {
         this(data, portOffset, cluster, Map.of());
@@ -78,7 +80,12 @@ final class Platform implements AutoCloseable {
 
     /// The one that all tests share, on the cluster that the build asked for. Started by the first use.
     static Platform running() {
-        return Holder.RUNNING;
+        Platform shared = Holder.RUNNING;
+        if (!STAYS && SHARED.get() == null) {
+            throw new IllegalStateException(
+                    "A test has replaced the shared platform. List it last in PlatformClassOrderer.");
+        }
+        return shared;
     }
 
     /// One of a test's own, beside the one that all tests share.
@@ -159,17 +166,18 @@ final class Platform implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/%s".formatted(directory().ports().of(Ports.POSTGRES), name);
     }
 
-    /// The same platform with a JVM for each application, for tests that kill one.
+    /// The same platform as users run it, for trials that kill or measure: each application has its own JVM, with the
+    /// usual options.
     Platform separated() {
-        if (directory().layout().light()) {
+        if (!javaOptions.equals(LOCALE)) {
+            javaOptions = LOCALE;
             restart("--connect=" + WITH_CONNECT);
         }
         return this;
     }
 
     /// The same platform after a restart with `--secure`, with all that it has stored. Each application has its own
-    /// JVM,
-    /// and Connect is left out.
+    /// JVM, and Connect is left out.
     Platform secured() {
         if (!directory().secrets().isSecured() || directory().layout().light()) {
             restart("--secure");
@@ -185,6 +193,9 @@ final class Platform implements AutoCloseable {
     /// The first one, from which the services with JPA start with half of the work.
     void awaitClassArchive() {
         await().alias("the runner has archived the classes of order-service")
+                .failFast(
+                        "the runner cannot archive classes",
+                        () -> log("platform").contains("cannot archive classes"))
                 .atMost(START)
                 .until(() -> !Files.exists(directory().folder("run").resolve("order-service.classes"))
                         || log("platform").contains("archived the classes of order-service"));
@@ -279,8 +290,7 @@ final class Platform implements AutoCloseable {
             builder.environment().putAll(cluster.environment());
             builder.environment().putAll(environment);
 
-            builder.environment()
-                    .merge("JAVA_TOOL_OPTIONS", LOCALE + " " + QUICK_START, (given, ours) -> ours + " " + given);
+            builder.environment().merge("JAVA_TOOL_OPTIONS", javaOptions, (given, ours) -> ours + " " + given);
             Process handle = builder.start();
             if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 handle.destroyForcibly();

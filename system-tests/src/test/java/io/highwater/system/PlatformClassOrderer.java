@@ -27,6 +27,7 @@ final class PlatformClassOrderer implements ClassOrderer {
             BackupIT.class,
             AccessIT.class,
             // These replace the shared platform with their own.
+            DefaultPlatformIT.class,
             LightPlatformIT.class,
             InstancesIT.class,
             TenantTrials.class);
