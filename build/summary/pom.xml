@@ -196,6 +196,7 @@
                 <argument>${project.basedir}/../..</argument>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${format.skip}</argument>
+                <argument>${errorprone.options}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -14,12 +14,14 @@ import io.highwater.notification.preferences.Contact;
 import io.highwater.notification.preferences.PreferenceRepository;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A user changes the preferences while a message waits.
+@Tag("full")
 class ChangedPreferencesIT {
     private static final String SWITCHED_OFF = "SMS UNDELIVERABLE dropped: the user has switched off SMS";
 

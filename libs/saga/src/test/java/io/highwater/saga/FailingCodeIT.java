@@ -35,6 +35,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /// Code that throws or hangs is seen, and holds up no other saga.
+@Tag("full")
 class FailingCodeIT extends BareApplication {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final RetryPolicy THRICE = new RetryPolicy(Duration.ofMillis(1), Duration.ofMillis(1), 3);
@@ -48,7 +49,6 @@ class FailingCodeIT extends BareApplication {
     });
 
     @Test
-    @Tag("full")
     void aHangingStepIsNamedAndHoldsUpNeitherTimersNorOtherStepsNorTheListener() {
         var hanging = definition("hanging")
                 .step(render)

@@ -21,10 +21,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 /// No input is lost because of the instance that reads it, or because it comes before its saga.
+@Tag("full")
 class ParkedInputsIT extends BareApplication {
     /// The first version knows neither `Denied` nor `Approved`.
     private static final SagaDefinition<Trip> NEXT = TripSaga.version(2, TIMING)

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a test may rely on wherever its servers come from; the output says which it was.
+@Tag("full")
 class ServersIT {
     @Test
-    @Tag("full")
     void postgresKeepsItsAddressItsSettingsAndItsRowsOverAStop() throws SQLException {
         try (var server = Postgres.start(Map.of("wal_level", "logical"))) {
             execute(server, "CREATE TABLE kept AS SELECT 42 AS answer");

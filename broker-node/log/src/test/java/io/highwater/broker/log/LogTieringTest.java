@@ -6,6 +6,7 @@ import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.store.SimulatedCrash;
 import io.highwater.broker.protocol.record.ControlRecordType;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogTieringTest {
@@ -95,6 +96,7 @@ class LogTieringTest {
     }
 
     @Test
+    @Tag("full")
     void aRangeHasBoundedAbortsAndNamesThoseThatEndBehindIt() {
         var fixture = fixture();
         var log = fixture.open();

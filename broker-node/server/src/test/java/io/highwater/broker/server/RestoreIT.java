@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Disks and manifests that go back in time, as Apache Kafka's clients and an operator see it.
+@Tag("full")
 class RestoreIT {
     @TempDir
     Path directory;
@@ -61,7 +62,6 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("full")
     void aLogThatWasWrittenWithoutItsStoreCountsAndBothAreKept() throws Exception {
         backUpAt50AndUploadTo200();
         List<Path> uploaded = objects("log");
@@ -83,7 +83,6 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("full")
     void objectsOfALostManifestAreKeptUnlessAllTheirRecordsAreDeleted() throws Exception {
         backUpAt50AndUploadTo200();
         List<Path> later = objects("log").stream().skip(1).toList();
@@ -99,7 +98,6 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("full")
     void tieringGoesOnWhenADeletionHasMissedItsCheckpoint() throws Exception {
         backUpAt50AndUploadTo200();
         orders.set("local.retention.ms=-2", "remote.log.copy.disable=true");
@@ -120,7 +118,6 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("full")
     void theControllerNamesTheLogThatItLacksAndAnOperatorEndsTheWait() throws Exception {
         cluster = new RunningCluster(directory, 3, Map.of("highwater.http.port", "0"));
         orders = new TieredTopic(cluster.bootstrapServers(), "orders").create(1, 2, 3);

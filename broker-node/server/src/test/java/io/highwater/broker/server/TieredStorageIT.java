@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One node with its default store, through Apache Kafka's clients.
+@Tag("full")
 class TieredStorageIT {
     @TempDir
     static Path directory;
@@ -136,7 +137,6 @@ class TieredStorageIT {
     }
 
     @Test
-    @Tag("full")
     void aShareGroupFindsItsStartAndItsRecordsInTheStore() throws Exception {
         abort250AndCommit10();
         assertThat(readAsShareGroup(259, Map.of())).isEqualTo(numbers(250, 260));
@@ -144,7 +144,6 @@ class TieredStorageIT {
 
     /// Two fetches that wait take longer than a read is given.
     @Test
-    @Tag("full")
     void aShareFetchDoesNotWaitForItsLeastBytesWhileMoreIsThere() throws Exception {
         topic.write(450);
         topic.tier();

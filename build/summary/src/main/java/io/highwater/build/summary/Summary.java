@@ -15,14 +15,19 @@ public final class Summary {
     private static final String FORMAT_NOT_CHECKED =
             "This build left out the formatter. It runs with Maven on JDK 25: ./highwater mvn spotless:check\n";
 
+    private static final String LINT_NOT_CHECKED =
+            "This build left out Error Prone's default checks: mvn -Pfull -DskipTests clean package\n";
+
     private Summary() {}
 
-    /// @param arguments the checkout, when the build began (ISO 8601), and whether it left out the formatter
+    /// @param arguments the checkout, when the build began (ISO 8601), whether it left out the formatter, and
+    ///     Error Prone's options
     public static void main(String[] arguments) throws IOException {
         Path checkout = Path.of(arguments[0]).toRealPath();
         List<TestCase> tests = Reports.read(checkout, Instant.parse(arguments[1]));
         String summary = of(tests)
                 + FullTier.left(checkout, tests)
+                + (arguments[3].contains("-XepDisableAllChecks") ? LINT_NOT_CHECKED : "")
                 + (Boolean.parseBoolean(arguments[2]) ? FORMAT_NOT_CHECKED : "");
         // Printed when Maven ends, below its list of modules, which fills a screen. By then this thread's
         // group is gone.
