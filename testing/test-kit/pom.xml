@@ -161,11 +161,6 @@
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
       <exclusions>
-        <!-- No test uses Mockito, but Spring would spend two seconds on starting it. -->
-        <exclusion>
-          <groupId>org.mockito</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
         <exclusion>
           <groupId>org.skyscreamer</groupId>
           <artifactId>jsonassert</artifactId>
