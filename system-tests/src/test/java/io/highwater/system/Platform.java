@@ -52,9 +52,8 @@ final class Platform implements AutoCloseable {
     private static final boolean LIGHT = !"false".equals(System.getProperty("platform.light"));
 
     /// These JVMs end before C2 pays off. [ImagesIT] and `-Plong` start the programs with the bytecode verifier.
-    private static final String QUICK_START = "false".equals(System.getProperty("platform.quick"))
-            ? ""
-            : "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+    private static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
     /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
     private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
@@ -65,7 +64,7 @@ final class Platform implements AutoCloseable {
     private final int portOffset;
     private final Cluster cluster;
     private final Map<String, String> environment;
-    private volatile String javaOptions = LOCALE + " " + QUICK_START;
+    private volatile boolean isQuickStart = !"false".equals(System.getProperty("platform.quick"));
 
     private Platform(Path data, int portOffset, Cluster cluster) {
         this(data, portOffset, cluster, Map.of());
@@ -169,8 +168,8 @@ final class Platform implements AutoCloseable {
     /// The same platform as users run it, for trials that kill or measure: each application has its own JVM, with the
     /// usual options.
     Platform separated() {
-        if (!javaOptions.equals(LOCALE)) {
-            javaOptions = LOCALE;
+        if (isQuickStart || directory().layout().light()) {
+            isQuickStart = false;
             restart("--connect=" + WITH_CONNECT);
         }
         return this;
@@ -290,6 +289,7 @@ final class Platform implements AutoCloseable {
             builder.environment().putAll(cluster.environment());
             builder.environment().putAll(environment);
 
+            String javaOptions = isQuickStart ? LOCALE + " " + QUICK_START : LOCALE;
             builder.environment().merge("JAVA_TOOL_OPTIONS", javaOptions, (given, ours) -> ours + " " + given);
             Process handle = builder.start();
             if (!handle.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
