@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.consume.AdvisedConsumerFactory.Advice;
+import io.highwater.outbox.consume.DecoratingConsumerFactory.Advice;
 import io.highwater.outbox.consume.internal.adapter.ListenerHooks;
 import io.highwater.outbox.consume.internal.adapter.TypedListenerAdapter;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
@@ -216,7 +216,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         // A container takes its consumer factory now, and its listener later.
         var made = new AtomicReference<@Nullable ConcurrentMessageListenerContainer<?, ?>>();
         var container = new ConcurrentMessageListenerContainer<byte[], byte[]>(
-                new AdvisedConsumerFactory(
+                new DecoratingConsumerFactory(
                         consumers, retries, positions, () -> adviceFor(Objects.requireNonNull(made.get()), endpoint)),
                 super.createContainerInstance(endpoint).getContainerProperties());
         made.set(container);

@@ -9,7 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.Routes;
-import io.highwater.outbox.consume.internal.client.ConsumerAdvice;
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
@@ -397,7 +397,7 @@ class ListenerFaultsIT {
     private void startInstance() {
         var isKilled = new AtomicBoolean();
         var consumers = new KafkaClients(clients.consumers().getConfigurationProperties(), Map.of(), true).consumers();
-        consumers.addPostProcessor(consumer -> new Commits(consumer, isKilled).proxy());
+        consumers.addPostProcessor(consumer -> new Commits(consumer, isKilled));
         var containers = new MessageListenerContainerFactory(context, meters, retries, positions, 1);
         containers.setConsumerFactory(consumers);
         var instance = containers.createContainer(
@@ -419,17 +419,12 @@ class ListenerFaultsIT {
 
     /// Sees each commit on its way to the broker. A killed instance commits nothing more. It does leave its group,
     /// which spares the test a session.
-    private final class Commits extends ConsumerAdvice {
+    private final class Commits extends DelegatingConsumer<byte[], byte[]> {
         private final AtomicBoolean isKilled;
 
         Commits(Consumer<byte[], byte[]> consumer, AtomicBoolean isKilled) {
             super(consumer);
             this.isKilled = isKilled;
-        }
-
-        @Override
-        protected ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
-            return consumer.poll(timeout);
         }
 
         @Override

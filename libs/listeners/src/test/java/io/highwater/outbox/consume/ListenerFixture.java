@@ -30,9 +30,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.util.Assert;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -70,6 +73,7 @@ abstract class ListenerFixture {
     final Admin admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()));
 
     private final List<MessageListenerContainer> members = new ArrayList<>();
+    private final List<ProducerFactory<?, ?>> transactionalProducers = new ArrayList<>();
 
     @MessageType("Note.v1")
     record Note(String key) {}
@@ -84,6 +88,7 @@ abstract class ListenerFixture {
     @AfterEach
     void stop() {
         members.forEach(MessageListenerContainer::stop);
+        transactionalProducers.forEach(ProducerFactory::reset);
     }
 
     /// Not yet started.
@@ -92,6 +97,14 @@ abstract class ListenerFixture {
         member.getContainerProperties().getKafkaConsumerProperties().putAll(settings);
         members.add(member);
         return member;
+    }
+
+    KafkaTransactionManager<byte[], byte[]> kafkaTransactions() {
+        var producers = new DefaultKafkaProducerFactory<byte[], byte[]>(
+                kafka.getProducerFactory().getConfigurationProperties());
+        producers.setTransactionIdPrefix(name);
+        transactionalProducers.add(producers);
+        return new KafkaTransactionManager<>(producers);
     }
 
     private void handle(Note note) {

@@ -10,17 +10,22 @@ import io.highwater.outbox.schema.Tables;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +137,35 @@ class LostPositionsIT extends ListenerFixture {
 
         awaitSaved(2);
         assertThat(health.health().toString()).doesNotContain(name);
+    }
+
+    @Test
+    void aNewGroupReadsOnlyItsDurationAgainAfterATimeOut() {
+        var old = record(0, "old");
+        kafka.send(new ProducerRecord<>(
+                        name,
+                        0,
+                        Instant.now().minus(Duration.ofHours(2)).toEpochMilli(),
+                        old.key(),
+                        old.value(),
+                        old.headers()))
+                .join();
+        send(0, "recent");
+        var timesOut = new AtomicBoolean(true);
+        var member = member(Map.of("auto.offset.reset", "by_duration:PT1H"));
+        member.setBatchInterceptor((records, _) -> {
+            if (timesOut.getAndSet(false)) {
+                throw new TimeoutException("before the first commit");
+            }
+            return records;
+        });
+        // Only an interceptor that runs before a transaction fails as the container itself does.
+        member.getContainerProperties().setKafkaAwareTransactionManager(kafkaTransactions());
+
+        member.start();
+
+        awaitThat(() -> handled.contains("recent"));
+        assertThat(handled).containsExactly("recent");
     }
 
     @Test

@@ -1,10 +1,11 @@
 package io.highwater.outbox.consume.internal.adapter;
 
-import io.highwater.outbox.consume.internal.retry.RetryQueue;
-import io.highwater.outbox.consume.internal.retry.WaitingRecord;
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
+import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Objects;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.JsonKafkaHeaderMapper;
@@ -52,9 +53,9 @@ final class InvocationConverter extends MessagingMessageConverter {
     }
 
     private static int attemptOf(ConsumerRecord<?, ?> record, @Nullable Object consumer) {
-        if (!(consumer instanceof RetryQueue.Owner owner)) {
-            return 1;
-        }
-        return owner.retryQueue().find(record).map(WaitingRecord::failures).orElse(0) + 1;
+        return DelegatingConsumer.unwrap((Consumer<?, ?>) consumer, RetryingConsumer.class)
+                .flatMap(retrying -> retrying.retryQueue().find(record))
+                .map(waiting -> waiting.failures() + 1)
+                .orElse(1);
     }
 }

@@ -87,7 +87,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
             List<ConsumerRecord<byte[], byte[]>> records,
             @Nullable Acknowledgment acknowledgment,
             @Nullable Consumer<?, ?> consumer) {
-        var forHandlers = HandlerConsumer.of(Objects.requireNonNull(consumer));
+        var forHandlers = new HandlerConsumer(Objects.requireNonNull(consumer));
         var interception = hooks.interception();
         interception.ifPresent(it -> it.report(() -> it.interceptor().setupThreadState(forHandlers)));
         try {

@@ -3,7 +3,7 @@ package io.highwater.outbox.consume.internal.batch;
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
-import io.highwater.outbox.consume.internal.retry.RetryQueue;
+import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -19,9 +19,12 @@ public record BatchListener(
         IntConsumer onHandled) {
     public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
         try {
-            GroupKeepAlive.keepDuring(() -> batches.handle(records, invoker), consumer, timeout);
-            if (consumer instanceof RetryQueue.Owner owner) {
-                owner.retryQueue()
+            GroupKeepAlive.keepDuring(
+                    () -> batches.handle(records, invoker),
+                    consumer instanceof RetryingConsumer retrying ? retrying.withoutQueue() : consumer,
+                    timeout);
+            if (consumer instanceof RetryingConsumer retrying) {
+                retrying.retryQueue()
                         .complete(records.stream()
                                 .map(RecordKey::partitionOf)
                                 .distinct()

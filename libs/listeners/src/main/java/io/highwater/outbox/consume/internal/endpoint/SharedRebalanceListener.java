@@ -1,16 +1,15 @@
 package io.highwater.outbox.consume.internal.endpoint;
 
+import io.highwater.outbox.consume.internal.client.NonCommittingConsumer;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 
 /// Tells the application's rebalance listener bean about a typed listener's partitions, but does not let it move or
@@ -19,8 +18,6 @@ import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 /// Thread-safety: any consumer's thread.
 final class SharedRebalanceListener implements ConsumerAwareRebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRebalanceListener.class);
-    private static final Set<String> SKIPPED_METHODS =
-            Set.of("seek", "seekToBeginning", "seekToEnd", "pause", "commitSync", "commitAsync");
 
     private final ConsumerAwareRebalanceListener bean;
     private final @Nullable String group;
@@ -33,43 +30,64 @@ final class SharedRebalanceListener implements ConsumerAwareRebalanceListener {
 
     @Override
     public void onPartitionsAssigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        bean.onPartitionsAssigned(restricted(consumer), partitions);
+        bean.onPartitionsAssigned(new RestrictedConsumer<>(consumer), partitions);
     }
 
     @Override
     public void onPartitionsRevokedBeforeCommit(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        bean.onPartitionsRevokedBeforeCommit(restricted(consumer), partitions);
+        bean.onPartitionsRevokedBeforeCommit(new RestrictedConsumer<>(consumer), partitions);
     }
 
     @Override
     public void onPartitionsRevokedAfterCommit(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        bean.onPartitionsRevokedAfterCommit(restricted(consumer), partitions);
+        bean.onPartitionsRevokedAfterCommit(new RestrictedConsumer<>(consumer), partitions);
     }
 
     @Override
     public void onPartitionsLost(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
-        bean.onPartitionsLost(restricted(consumer), partitions);
+        bean.onPartitionsLost(new RestrictedConsumer<>(consumer), partitions);
     }
 
-    private Consumer<?, ?> restricted(Consumer<?, ?> consumer) {
-        var proxies = new ProxyFactory(Consumer.class, (MethodInterceptor) this::invoke);
-        proxies.setTarget(consumer);
-        return (Consumer<?, ?>) proxies.getProxy(getClass().getClassLoader());
-    }
+    private final class RestrictedConsumer<K, V> extends NonCommittingConsumer<K, V> {
+        RestrictedConsumer(Consumer<K, V> delegate) {
+            super(delegate);
+        }
 
-    private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        var method = call.getMethod().getName();
-        if (!SKIPPED_METHODS.contains(method)) {
-            return call.proceed();
+        @Override
+        public void seek(TopicPartition partition, long offset) {
+            skipped("seek");
         }
-        if (reportedMethods.add(method)) {
-            LOG.warn(
-                    "The rebalance listener bean {} cannot call {} for the typed listener of the group {}."
-                            + " If it is meant for that listener, set it with a containerPostProcessor.",
-                    bean.getClass().getName(),
-                    method,
-                    group);
+
+        @Override
+        public void seek(TopicPartition partition, OffsetAndMetadata offset) {
+            skipped("seek");
         }
-        return null;
+
+        @Override
+        public void seekToBeginning(Collection<TopicPartition> partitions) {
+            skipped("seekToBeginning");
+        }
+
+        @Override
+        public void seekToEnd(Collection<TopicPartition> partitions) {
+            skipped("seekToEnd");
+        }
+
+        @Override
+        public void pause(Collection<TopicPartition> partitions) {
+            skipped("pause");
+        }
+
+        @Override
+        protected void skipped(String method) {
+            if (reportedMethods.add(method)) {
+                LOG.warn(
+                        "The rebalance listener bean {} cannot call {} for the typed listener of the group {}."
+                                + " If it is meant for that listener, set it with a containerPostProcessor.",
+                        bean.getClass().getName(),
+                        method,
+                        group);
+            }
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.highwater.outbox.consume.internal.failure;
 
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.client.TypedConsumerFactory;
-import io.highwater.outbox.consume.internal.retry.RetryQueue;
+import io.highwater.outbox.consume.internal.position.OffsetResettingConsumer;
+import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,11 +57,11 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             ConsumerRecord<?, ?> record,
             Consumer<?, ?> consumer,
             MessageListenerContainer container) {
-        if (consumer instanceof RetryQueue.Owner owner
+        if (consumer instanceof RetryingConsumer retrying
                 && !Causes.isOutage(thrown)
-                && owner.retryQueue().hold(record)) {
+                && retrying.retryQueue().hold(record)) {
             new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
-                    .handle(List.of(new RecordFailure.Defect(record, thrown)), owner.retryQueue(), consumer);
+                    .handle(List.of(new RecordFailure.Defect(record, thrown)), retrying.retryQueue(), consumer);
             return true;
         }
         return super.handleOne(thrown, record, consumer, container);
@@ -77,11 +79,11 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         if (isFromCommit(thrown, batch, consumer)) {
             return ConsumerRecords.empty();
         }
-        if (consumer instanceof RetryQueue.Owner owner
+        if (consumer instanceof RetryingConsumer retrying
                 && Causes.failureOf(thrown).orElse(null) instanceof RecordFailure.Defect defect) {
-            owner.retryQueue().completeExcept(batch.partitions(), defect.unfinished());
+            retrying.retryQueue().completeExcept(batch.partitions(), defect.unfinished());
             new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
-                    .handle(defect.all(), owner.retryQueue(), consumer);
+                    .handle(defect.all(), retrying.retryQueue(), consumer);
             return ConsumerRecords.empty();
         }
         ConsumerRecords<K, V> remaining =
@@ -111,8 +113,8 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
-        if (consumer instanceof RetryQueue.Owner owner) {
-            owner.retryQueue().redeliver();
+        if (consumer instanceof RetryingConsumer retrying) {
+            retrying.retryQueue().redeliver();
         }
         if (thrown instanceof TypedConsumerFactory.MembershipEndedException) {
             // Health then shows it, and Listeners starts it again.
@@ -140,8 +142,8 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     /// container's `BatchInterceptor` throws is not wrapped either, but then the queue still has the batch.
     private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
         return thrown instanceof KafkaException
-                && !(consumer instanceof RetryQueue.Owner owner
-                        && owner.retryQueue().hasDelivered(batch.partitions()));
+                && !(consumer instanceof RetryingConsumer retrying
+                        && retrying.retryQueue().hasDelivered(batch.partitions()));
     }
 
     /// Returns false while the broker does not answer, or if partitions were lost meanwhile.
@@ -150,8 +152,8 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             var committed = consumer.committed(consumer.assignment(), LOOK_UP_TIMEOUT);
             for (var partition : consumer.assignment()) {
                 var offset = committed.get(partition);
-                if (offset == null) { // A consumer that starts at the end commits when it gets a partition.
-                    consumer.seekToBeginning(List.of(partition));
+                if (offset == null) {
+                    seekToFirstPolled(consumer, partition);
                 } else {
                     consumer.seek(partition, offset);
                 }
@@ -160,5 +162,14 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         } catch (TimeoutException | WakeupException | IllegalStateException e) {
             return false;
         }
+    }
+
+    /// Where nothing is known about the polls, only the beginning of the log is sure to lose no record.
+    private static void seekToFirstPolled(Consumer<?, ?> consumer, TopicPartition partition) {
+        DelegatingConsumer.unwrap(consumer, OffsetResettingConsumer.class)
+                .ifPresentOrElse(
+                        resetting ->
+                                resetting.firstPolled(partition).ifPresent(first -> consumer.seek(partition, first)),
+                        () -> consumer.seekToBeginning(List.of(partition)));
     }
 }

@@ -65,7 +65,7 @@ public final class PositionTracker implements AutoCloseable {
     /// @param consumer made with `auto.offset.reset=none`
     /// @param policy   what the application has set in its place
     public Consumer<byte[], byte[]> addTo(Consumer<byte[], byte[]> consumer, String group, ResetPolicy policy) {
-        return new OffsetResetAdvice(consumer, group, policy, this, losses).proxy();
+        return new OffsetResettingConsumer(consumer, group, policy, this, losses);
     }
 
     /// A partition's first offset is saved at once.

@@ -27,16 +27,16 @@ final class HoldingInterceptor<K, V> implements RecordInterceptor<K, V> {
     /// Passes a held record on too, because the container leaves it to the listener's adapters to end its observation.
     @Override
     public @Nullable ConsumerRecord<K, V> intercept(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
-        HOLDS.set(
-                consumer instanceof RetryQueue.Owner owner && owner.retryQueue().holdIfKeyWaits(record));
+        HOLDS.set(consumer instanceof RetryingConsumer retrying
+                && retrying.retryQueue().holdIfKeyWaits(record));
         return holds() ? record : delegate.intercept(record, consumer);
     }
 
     /// Also called for a record that the delegate has skipped, and that the listener therefore does not finish.
     @Override
     public void success(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
-        if (consumer instanceof RetryQueue.Owner owner) {
-            owner.retryQueue().completeThrough(record);
+        if (consumer instanceof RetryingConsumer retrying) {
+            retrying.retryQueue().completeThrough(record);
         }
         if (!holds()) {
             delegate.success(record, consumer);

@@ -39,11 +39,6 @@ public final class RetryQueue {
         this.nowMs = nowMs;
     }
 
-    /// A consumer that has a queue.
-    public interface Owner {
-        RetryQueue retryQueue();
-    }
-
     /// What was delivered of these partitions is finished.
     public synchronized void complete(Collection<TopicPartition> delivered) {
         queuesOf(delivered).forEach(queue -> queue.settle(offset -> false, nowMs()));

@@ -22,11 +22,10 @@ public final class RetryQueues {
         this.nowMs = () -> TimeUnit.NANOSECONDS.toMillis(nowNs.getAsLong() - startNs);
     }
 
-    /// The consumer as a [RetryQueue.Owner].
-    public Consumer<byte[], byte[]> addTo(Consumer<byte[], byte[]> consumer, String group, int maxPollRecords) {
+    public RetryingConsumer addTo(Consumer<byte[], byte[]> consumer, String group, int maxPollRecords) {
         var queue = new RetryQueue(maxBytes, maxPollRecords, nowMs);
         groups.put(queue, group);
-        return new RetryAdvice(consumer, queue, () -> groups.remove(queue)).proxy(RetryQueue.Owner.class);
+        return new RetryingConsumer(consumer, queue, () -> groups.remove(queue));
     }
 
     /// How many records wait.

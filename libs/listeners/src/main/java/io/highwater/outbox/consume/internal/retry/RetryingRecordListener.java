@@ -51,8 +51,8 @@ public final class RetryingRecordListener<K, V> extends FilteringMessageListener
             ConsumerRecord<K, V> record, @Nullable Acknowledgment acknowledgment, @Nullable Consumer<?, ?> consumer) {
         super.onMessage(record, acknowledgment, consumer);
         // With AckMode.RECORD, the container commits before it tells the interceptor.
-        if (consumer instanceof RetryQueue.Owner owner) {
-            owner.retryQueue().completeThrough(record);
+        if (consumer instanceof RetryingConsumer retrying) {
+            retrying.retryQueue().completeThrough(record);
         }
     }
 }

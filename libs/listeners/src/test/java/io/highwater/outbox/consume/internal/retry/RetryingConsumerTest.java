@@ -34,7 +34,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 
 /// The test is the container, on a clock of its own.
-class RetryAdviceTest {
+class RetryingConsumerTest {
     private static final TopicPartition FIRST = new TopicPartition("notes", 0);
     private static final TopicPartition SECOND = new TopicPartition("notes", 1);
     private static final List<TopicPartition> BOTH = List.of(FIRST, SECOND);
@@ -255,7 +255,7 @@ class RetryAdviceTest {
     }
 
     private RetryQueue queue() {
-        return ((RetryQueue.Owner) consumer).retryQueue();
+        return ((RetryingConsumer) consumer).retryQueue();
     }
 
     private void append(TopicPartition partition, int key) {

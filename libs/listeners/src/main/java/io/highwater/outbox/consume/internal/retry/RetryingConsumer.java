@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.retry;
 
-import io.highwater.outbox.consume.internal.client.ConsumerAdvice;
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// so interceptors, filters and pauses apply to it, and every commit passes the queue.
 ///
 /// Thread-safety: as the consumer.
-final class RetryAdvice extends ConsumerAdvice {
+public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
     /// How long retries may follow one another before new records have their turn.
     private static final long RETRY_SLICE_MS = 50;
 
@@ -42,51 +41,64 @@ final class RetryAdvice extends ConsumerAdvice {
 
     private OptionalLong sliceEndMs = OptionalLong.empty();
 
-    RetryAdvice(Consumer<byte[], byte[]> consumer, RetryQueue queue, Runnable onClose) {
+    RetryingConsumer(Consumer<byte[], byte[]> consumer, RetryQueue queue, Runnable onClose) {
         super(consumer);
         this.queue = queue;
         this.onClose = onClose;
     }
 
+    public RetryQueue retryQueue() {
+        return queue;
+    }
+
+    /// For polls beside a handler. They must neither deliver records nor use up the turn of new ones.
+    public Consumer<byte[], byte[]> withoutQueue() {
+        return delegate;
+    }
+
     @Override
-    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        if (call.getMethod().getDeclaringClass() == RetryQueue.Owner.class) {
-            return queue;
-        }
-        if (call.getMethod().getName().equals("close")) {
-            onClose.run();
-        }
-        @Nullable Object[] arguments = call.getArguments();
-        if (call.getMethod().getName().equals("subscribe")
-                && arguments[arguments.length - 1] instanceof ConsumerRebalanceListener container) {
-            arguments[arguments.length - 1] = new Revocations(container);
-        }
-        if (isCommit(call.getMethod()) && (arguments.length == 0 || !(arguments[0] instanceof Map))) {
-            commitFinished(call.getMethod().getName(), arguments.length == 0 ? null : arguments[0]);
-            return null;
-        }
-        return super.invoke(call);
+    protected ConsumerRebalanceListener decorate(ConsumerRebalanceListener container) {
+        return new Revocations(container);
+    }
+
+    @Override
+    protected void beforeClose() {
+        onClose.run();
+    }
+
+    @Override
+    public void commitSync() {
+        delegate.commitSync(finishedOffsets());
+    }
+
+    @Override
+    public void commitSync(Duration timeout) {
+        delegate.commitSync(finishedOffsets(), timeout);
+    }
+
+    @Override
+    public void commitAsync() {
+        commitAsync(null);
+    }
+
+    @Override
+    public void commitAsync(@Nullable OffsetCommitCallback callback) {
+        delegate.commitAsync(finishedOffsets(), callback);
     }
 
     /// A listener or a rebalance listener asks to commit the positions, which lie beyond the unfinished records.
-    private void commitFinished(String method, @Nullable Object option) {
+    private Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (var partition : consumer.assignment()) {
+        for (var partition : delegate.assignment()) {
             committable(partition, new OffsetAndMetadata(0)).ifPresent(offset -> offsets.put(partition, offset));
         }
-        if (method.equals("commitAsync")) {
-            consumer.commitAsync(offsets, (OffsetCommitCallback) option);
-        } else if (option instanceof Duration timeout) {
-            consumer.commitSync(offsets, timeout);
-        } else {
-            consumer.commitSync(offsets);
-        }
+        return offsets;
     }
 
     @Override
-    protected ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
-        var wanted = new HashSet<>(consumer.assignment());
-        wanted.removeAll(consumer.paused());
+    public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        var wanted = new HashSet<>(delegate.assignment());
+        wanted.removeAll(delegate.paused());
         // A container pauses while it still has records. So it has finished these, though perhaps by a filter.
         queue.complete(wanted);
 
@@ -105,10 +117,10 @@ final class RetryAdvice extends ConsumerAdvice {
     private ConsumerRecords<byte[], byte[]> fetch(Set<TopicPartition> wanted, Duration timeout) {
         queue.full().stream().filter(wanted::contains).forEach(full::add);
         try {
-            consumer.pause(List.copyOf(full));
-            return admit(consumer.poll(timeout));
+            delegate.pause(List.copyOf(full));
+            return admit(delegate.poll(timeout));
         } finally {
-            queue.assign(consumer.assignment());
+            queue.assign(delegate.assignment());
             full.forEach(this::resume);
             full.clear();
         }
@@ -125,7 +137,7 @@ final class RetryAdvice extends ConsumerAdvice {
 
     private void resume(TopicPartition partition) {
         try {
-            consumer.resume(List.of(partition));
+            delegate.resume(List.of(partition));
         } catch (IllegalStateException e) {
             // It was revoked, and its pause has gone with it.
         }
@@ -150,7 +162,7 @@ final class RetryAdvice extends ConsumerAdvice {
             return Optional.empty();
         }
         try {
-            var offset = queue.committableOffset(partition, consumer.position(partition, Duration.ZERO));
+            var offset = queue.committableOffset(partition, delegate.position(partition, Duration.ZERO));
             // A leader epoch is true only for its own offset.
             return Optional.of(
                     offset == acknowledged.offset()

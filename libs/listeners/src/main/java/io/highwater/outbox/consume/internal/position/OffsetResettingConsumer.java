@@ -2,17 +2,18 @@ package io.highwater.outbox.consume.internal.position;
 
 import static io.highwater.outbox.consume.internal.position.ResetPolicy.LOOK_UP_TIMEOUT;
 
-import io.highwater.outbox.consume.internal.client.ConsumerAdvice;
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
@@ -22,17 +23,15 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.ProxyMethodInvocation;
 
 /// Resets the offsets of a consumer with `auto.offset.reset=none`, and reports what it misses by that. With any other
 /// setting, Kafka's client resets them itself and tells only its own log.
 ///
 /// Thread-safety: as the consumer.
-final class OffsetResetAdvice extends ConsumerAdvice {
-    private static final Logger LOG = LoggerFactory.getLogger(OffsetResetAdvice.class);
+public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetResettingConsumer.class);
 
     private final String group;
     private final ResetPolicy policy;
@@ -49,11 +48,12 @@ final class OffsetResetAdvice extends ConsumerAdvice {
     private final Set<TopicPartition> started = new HashSet<>();
 
     private final Map<TopicPartition, Markers> markers = new HashMap<>();
+    private final Map<TopicPartition, Long> firstPolled = new HashMap<>();
 
     /// The offsets behind the last record of a poll that have no message.
     private record Markers(long first, OffsetAndMetadata next) {}
 
-    OffsetResetAdvice(
+    OffsetResettingConsumer(
             Consumer<byte[], byte[]> consumer,
             String group,
             ResetPolicy policy,
@@ -66,17 +66,23 @@ final class OffsetResetAdvice extends ConsumerAdvice {
         this.losses = losses;
     }
 
+    /// The first record that a poll has returned since the partition was last reset; empty if there was none.
+    public Optional<OffsetAndMetadata> firstPolled(TopicPartition partition) {
+        return Optional.ofNullable(firstPolled.get(partition)).map(OffsetAndMetadata::new);
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        sought.put(partition, offset);
+        super.seek(partition, offset);
+    }
+
     /// Besides a poll, `position` meets invalid offsets.
     @Override
-    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        if (call.getMethod().getName().equals("seek")
-                && call.getArguments()[0] instanceof TopicPartition partition
-                && call.getArguments()[1] instanceof Long offset) {
-            sought.put(partition, offset);
-        }
+    protected <T> T call(Supplier<T> forwarded) {
         while (true) {
             try {
-                return super.invoke(((ProxyMethodInvocation) call).invocableClone());
+                return forwarded.get();
             } catch (InvalidOffsetException e) {
                 reset(e);
             }
@@ -84,12 +90,12 @@ final class OffsetResetAdvice extends ConsumerAdvice {
     }
 
     @Override
-    protected ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+    public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         reportResets();
         try {
-            var records = consumer.poll(timeout);
+            var records = delegate.poll(timeout);
             sought.keySet().removeAll(records.partitions());
-            noteMarkers(records);
+            noteOffsets(records);
             return records;
         } catch (InvalidOffsetException invalid) {
             try {
@@ -101,13 +107,16 @@ final class OffsetResetAdvice extends ConsumerAdvice {
         }
     }
 
-    private void noteMarkers(ConsumerRecords<byte[], byte[]> records) {
+    private void noteOffsets(ConsumerRecords<byte[], byte[]> records) {
         for (var partition : records.partitions()) {
+            var polled = records.records(partition);
+            if (polled.isEmpty()) {
+                continue;
+            }
+            firstPolled.putIfAbsent(partition, polled.getFirst().offset());
             var next = records.nextOffsets().get(partition);
-            if (next != null && !records.records(partition).isEmpty()) {
-                markers.put(
-                        partition,
-                        new Markers(records.records(partition).getLast().offset() + 1, next));
+            if (next != null) {
+                markers.put(partition, new Markers(polled.getLast().offset() + 1, next));
             }
         }
     }
@@ -134,17 +143,18 @@ final class OffsetResetAdvice extends ConsumerAdvice {
 
     private void reset(InvalidOffsetException invalid) {
         var partitions = new HashSet<>(invalid.partitions());
-        partitions.retainAll(consumer.assignment());
+        partitions.retainAll(delegate.assignment());
         if (invalid instanceof NoOffsetForPartitionException) {
             // The client can throw one finding twice. If it is a new one, it comes again.
             partitions.removeIf(started::remove);
             started.addAll(partitions);
         }
         markers.keySet().removeAll(partitions);
+        firstPolled.keySet().removeAll(partitions);
         if (invalid instanceof LogTruncationException truncation) {
             truncation.divergentOffsets().forEach((partition, cut) -> {
                 if (partitions.remove(partition)) {
-                    consumer.seek(partition, cut);
+                    delegate.seek(partition, cut);
                     losses.report(new Loss(
                             Loss.Cause.TRUNCATED,
                             positionOf(partition, invalid).orElseThrow(),
@@ -153,7 +163,7 @@ final class OffsetResetAdvice extends ConsumerAdvice {
             });
         }
         if (!partitions.isEmpty()) {
-            policy.seek(consumer, partitions);
+            policy.seek(delegate, partitions);
             partitions.forEach(partition -> unreported.putIfAbsent(partition, positionOf(partition, invalid)));
             reportResets();
         }
@@ -179,16 +189,16 @@ final class OffsetResetAdvice extends ConsumerAdvice {
     }
 
     private boolean hasLeader(TopicPartition partition) {
-        return consumer.partitionsFor(partition.topic(), LOOK_UP_TIMEOUT).stream()
+        return delegate.partitionsFor(partition.topic(), LOOK_UP_TIMEOUT).stream()
                 .anyMatch(it -> it.partition() == partition.partition()
                         && it.leader() != null
                         && !it.leader().isEmpty());
     }
 
     private void report(Set<TopicPartition> partitions) {
-        var targets = policy.offsets(consumer, partitions);
-        var beginnings = consumer.beginningOffsets(partitions, LOOK_UP_TIMEOUT);
-        var ends = consumer.endOffsets(partitions, LOOK_UP_TIMEOUT);
+        var targets = policy.offsets(delegate, partitions);
+        var beginnings = delegate.beginningOffsets(partitions, LOOK_UP_TIMEOUT);
+        var ends = delegate.endOffsets(partitions, LOOK_UP_TIMEOUT);
         var starts = new ArrayList<OffsetReset>();
         for (var partition : partitions) {
             var reset = new OffsetReset(

@@ -17,7 +17,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 /// Gives the consumers of any factory a retry queue, and a watch on their positions.
 ///
 /// @param advice what their container needs, asked at each start
-record AdvisedConsumerFactory(
+record DecoratingConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
         RetryQueues retries,
         PositionTracker positions,
