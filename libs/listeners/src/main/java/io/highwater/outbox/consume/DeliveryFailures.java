@@ -3,10 +3,12 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
 import io.highwater.outbox.consume.internal.failure.FailureLogger;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import io.highwater.outbox.consume.internal.failure.RetryPolicies;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
@@ -23,18 +25,22 @@ public final class DeliveryFailures {
     ///
     /// @param attempts how often a message is handed to a defective handler before it is a dead letter
     public static DefaultErrorHandler errorHandler(KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages) {
-        return errorHandler(deadLetters, attempts, outages, Metrics.globalRegistry, topic -> {});
+        return errorHandler(
+                deadLetters,
+                new RetryPolicies(new RetryPolicy(attempts), Map.of()),
+                outages,
+                Metrics.globalRegistry,
+                topic -> {});
     }
 
     /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters,
-            int attempts,
+            RetryPolicies policies,
             OutageLog outages,
             MeterRegistry meters,
             Consumer<String> createIfMissing) {
-        var handler = new RetainingErrorHandler(new DeadLetterRecoverer(deadLetters, createIfMissing));
-        handler.setBackOffFunction((record, thrown) -> new RetryPolicy(attempts).backOff(thrown));
+        var handler = new RetainingErrorHandler(new DeadLetterRecoverer(deadLetters, createIfMissing), policies);
         handler.setRetryListeners(new FailureLogger(outages, meters));
         // Reported by the listener above, once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);

@@ -1,19 +1,30 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.outbox.consume.internal.failure.RetryPolicies;
+import io.highwater.outbox.consume.internal.failure.RetryPolicy;
+import io.highwater.outbox.schema.SetupException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /// Settings of typed listeners.
 ///
 /// @param attempts             How often a handler that throws gets a message before it goes to the dead letter topic.
+/// @param backoff              The waits between the attempts.
+/// @param notRetryableExceptions Exceptions that make a message a dead letter without a retry.
+/// @param outageExceptions     Exceptions that mean that a server is down. The listener waits until it is back.
+/// @param overrides            Attempts, backoff and exceptions of single listeners, by their id or group.
+/// @param maxBatchTime         Time after which a batch calls no further handler, and is committed.
 /// @param retryBuffer          Heap of each consumer for failed records and the later ones of their keys. When it is
 ///                             full, the partitions that fill it pause.
 /// @param concurrency          Consumers of each listener. They share its partitions.
-/// @param handlerTimeout       How long the transaction of a batch may take before it is aborted. At least a second.
+/// @param handlerTimeout       How long one handler may take before it is aborted. At least a second.
 ///                             By default there is no limit, and a warning after five minutes.
 /// @param waitForOtherServers  Whether a message waits while another server of its handler is down, such as a second
 ///                             database. Otherwise that uses up its attempts.
@@ -29,6 +40,11 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("4") int attempts,
+        @DefaultValue @NestedConfigurationProperty BackOffSettings backoff,
+        @DefaultValue List<Class<? extends Throwable>> notRetryableExceptions,
+        @DefaultValue List<Class<? extends Throwable>> outageExceptions,
+        @DefaultValue Map<String, RetrySettings> overrides,
+        @DefaultValue("1s") Duration maxBatchTime,
         @DefaultValue("8MB") DataSize retryBuffer,
         @DefaultValue("1") int concurrency,
         @Nullable Duration handlerTimeout,
@@ -50,6 +66,23 @@ record ListenerSettings(
         if (handlerTimeout != null && handlerTimeout.toSeconds() < 1) {
             throw new IllegalArgumentException("highwater.listener.handler-timeout must be at least 1s");
         }
+        if (maxBatchTime.isNegative()) {
+            throw new IllegalArgumentException("highwater.listener.max-batch-time must not be negative");
+        }
         logFields = List.copyOf(logFields);
+    }
+
+    /// @throws SetupException that names an invalid setting
+    RetryPolicies retryPolicies() {
+        var application = new RetrySettings(attempts, backoff, notRetryableExceptions, outageExceptions);
+        try {
+            var defaults = application.toPolicy("highwater.listener", application);
+            var policies = new HashMap<String, RetryPolicy>();
+            overrides.forEach((name, own) ->
+                    policies.put(name, own.toPolicy("highwater.listener.overrides." + name, application)));
+            return new RetryPolicies(defaults, Map.copyOf(policies));
+        } catch (IllegalArgumentException e) {
+            throw new SetupException(e.getMessage() + ".", e);
+        }
     }
 }

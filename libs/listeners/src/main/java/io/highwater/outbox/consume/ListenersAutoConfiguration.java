@@ -36,6 +36,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.beans.factory.ObjectProvider;
@@ -196,7 +197,9 @@ public final class ListenersAutoConfiguration {
                         .split("\\?")[0]),
                 new DependencyOutages(settings.waitForOtherServers()),
                 observations.getIfUnique(() -> ObservationRegistry.NOOP),
-                new MessageMdc(settings.logFields(), settings.correlationLogKey()));
+                new MessageMdc(settings.logFields(), settings.correlationLogKey()),
+                settings.maxBatchTime(),
+                settings.retryPolicies());
     }
 
     @Bean
@@ -221,7 +224,7 @@ public final class ListenersAutoConfiguration {
         factory.setConsumerFactory(clients.consumers());
         factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
                 clients.deadLetters(),
-                settings.attempts(),
+                context.retryPolicies(),
                 context.outages(),
                 meters,
                 deadLetterTopics::createIfMissing));
@@ -258,6 +261,10 @@ public final class ListenersAutoConfiguration {
             }
             new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
+            new RetryOverridesCheck(context.retryPolicies(), environment)
+                    .run(Stream.concat(
+                            factory.typedContainers().keySet().stream(),
+                            registries.stream().flatMap(registry -> registry.getListenerContainers().stream())));
             if (!factory.typedContainers().isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
                 context.transactions().checkManager();
             }

@@ -9,6 +9,7 @@ import io.highwater.outbox.consume.internal.batch.BatchListener;
 import io.highwater.outbox.consume.internal.batch.ConsumerLagMetrics;
 import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
 import io.highwater.outbox.consume.internal.batch.Routes;
+import io.highwater.outbox.consume.internal.batch.TransactionalHandler;
 import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
 import io.highwater.outbox.consume.internal.endpoint.Deserializers;
@@ -172,12 +173,12 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var check = new EndpointCheck(endpoint, declaration, beans());
         check.run(replyTemplate);
         var routes = TypedRoutes.of(declaration.methods());
-        var listener = listener(groupOf(endpoint), routes, preparationOf(endpoint.getBean()));
         TypedListenerAdapter.prepare(
                 endpoint,
                 declaration,
                 beans().getBean(KafkaListenerAnnotationBeanPostProcessor.class).getMessageHandlerMethodFactory());
         var container = super.createListenerContainer(endpoint);
+        var listener = listener(container, groupOf(endpoint), routes, preparationOf(endpoint.getBean()));
         var adapter = Objects.requireNonNull(container.getContainerProperties().getMessageListener());
         var hooks = new ListenerHooks(declaration, routes, container, hookContext());
         container.setupMessageListener(new TypedListenerAdapter(adapter, declaration, listener, hooks));
@@ -259,10 +260,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             Routes routes,
             BiConsumer<Object, Envelope> handler,
             PreparesBatches preparation) {
-        var listener = listener(group, routes, preparation);
         var container = createContainer(topics.toArray(String[]::new));
         container.setBeanName(group);
         container.getContainerProperties().setGroupId(group);
+        var listener = listener(container, group, routes, preparation);
         container.setupMessageListener(new BatchConsumerAwareMessageListener<byte[], byte[]>() {
             @Override
             public void onMessage(List<ConsumerRecord<byte[], byte[]>> records, @Nullable Consumer<?, ?> consumer) {
@@ -277,11 +278,16 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return register(container, listener);
     }
 
-    private BatchListener listener(String group, Routes routes, PreparesBatches preparation) {
+    private BatchListener listener(
+            ConcurrentMessageListenerContainer<?, ?> container,
+            String group,
+            Routes routes,
+            PreparesBatches preparation) {
+        var policy = context.retryPolicies().of(container);
         return new BatchListener(
-                new BatchHandler(group, routes, context, preparation::prepare),
-                context.transactions().timeout(),
-                context.otherServers(),
+                new BatchHandler(new TransactionalHandler(group, routes, context, policy, preparation::prepare)),
+                context,
+                container,
                 new ConsumerLagMetrics(),
                 recordCount -> batchObserver.accept(recordCount));
     }

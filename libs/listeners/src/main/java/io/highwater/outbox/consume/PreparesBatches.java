@@ -10,6 +10,8 @@ public interface PreparesBatches {
     /// Runs in the batch's transaction, before the first handler. Not called for a single message. When it throws, each
     /// message gets a transaction of its own.
     ///
-    /// @param messages those that will be handled, in their order
+    /// @param messages in their order. If the handlers are slow or the listener stops, the transaction
+    /// ends before the
+    ///                 last of them, and the rest is prepared again with a later one.
     void prepare(List<Object> messages);
 }

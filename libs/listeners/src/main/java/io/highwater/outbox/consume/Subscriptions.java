@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -181,7 +184,25 @@ public final class Subscriptions implements SmartLifecycle {
         if (starter != null) {
             starter.interrupt();
             starter = null;
-            containers.get().parallelStream().forEach(ConcurrentMessageListenerContainer::stop);
+            // All at once, or one would go on handling messages while another finishes its last.
+            try (var threads = Executors.newCachedThreadPool()) {
+                containers.get().forEach(container -> threads.execute(container::stop));
+            }
+        }
+    }
+
+    /// A container waits only ten seconds for its handler. Spring waits for the callback as long as for other beans.
+    @Override
+    public void stop(Runnable callback) {
+        stop();
+        whenIdle(callback);
+    }
+
+    private void whenIdle(Runnable callback) {
+        if (timeout.isIdle()) {
+            callback.run();
+        } else {
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(() -> whenIdle(callback));
         }
     }
 

@@ -12,11 +12,14 @@ import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
+import io.highwater.outbox.consume.internal.batch.BatchLimit;
 import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.batch.Routes;
+import io.highwater.outbox.consume.internal.batch.TransactionalHandler;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
+import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
@@ -46,6 +49,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.Admin;
@@ -262,9 +266,9 @@ class BatchesIT {
             }
             handle("first");
         };
-        assertThatRuntimeException().isThrownBy(() -> batches.handle(fetch(2), call));
+        assertThatRuntimeException().isThrownBy(() -> batches.accept(fetch(2), call));
 
-        batches.handle(fetch(1), call);
+        batches.accept(fetch(1), call);
 
         assertThat(handled).containsExactly("first", "first");
     }
@@ -279,8 +283,8 @@ class BatchesIT {
             assertThat(delivery.record().offset()).isEqualTo(2);
         };
 
-        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
-        assertThatRuntimeException().isThrownBy(() -> batches.handle(records, call));
+        assertThatRuntimeException().isThrownBy(() -> batches.accept(records, call));
+        assertThatRuntimeException().isThrownBy(() -> batches.accept(records, call));
 
         assertThat(calls).containsExactly(0L, 0L, 1L, 2L, 0L);
     }
@@ -295,7 +299,7 @@ class BatchesIT {
             }
         };
 
-        assertThatThrownBy(() -> everyDelivery().handle(fetch(3), call))
+        assertThatThrownBy(() -> everyDelivery().accept(fetch(3), call))
                 .isInstanceOf(RecordFailure.Defect.class)
                 .hasMessageContaining("exception was caught");
         assertThat(handled).containsExactly("note 0", "note 1");
@@ -303,7 +307,7 @@ class BatchesIT {
 
     @Test
     void aFailureAfterTheCommitRepeatsNothing() {
-        everyDelivery().handle(fetch(2), delivery -> {
+        everyDelivery().accept(fetch(2), delivery -> {
             handled.add("note " + delivery.record().offset());
             AfterCommit.run(() -> {
                 throw new IllegalStateException("no good");
@@ -316,7 +320,7 @@ class BatchesIT {
     @Test
     void anOutageIsNoticedBehindAnyException() throws SQLException {
         try (var _ = DatabaseOutage.readOnly(database)) {
-            assertThatThrownBy(() -> everyDelivery().handle(fetch(1), _ -> {
+            assertThatThrownBy(() -> everyDelivery().accept(fetch(1), _ -> {
                         throw new IllegalStateException("could not save");
                     }))
                     .isInstanceOf(RecordFailure.Outage.class);
@@ -388,6 +392,25 @@ class BatchesIT {
         send(1, 1, 1);
         awaitHandled(1);
         assertThat(handled).containsExactly("call 2");
+    }
+
+    @Test
+    void theTimeLimitIsThatOfOneHandlerOrItsCallbacks() {
+        var overdue = new CopyOnWriteArrayList<Boolean>();
+        Runnable slow = () -> {
+            nowNs.addAndGet(Duration.ofMinutes(3).toNanos());
+            overdue.add(timeout.abortIfOverdue(Thread.currentThread()));
+        };
+        send(0, 3, 1);
+
+        limitedMember(() -> {
+                    slow.run();
+                    AfterCommit.run(slow);
+                })
+                .start();
+
+        await().atMost(PATIENCE).until(() -> overdue.size() >= 6);
+        assertThat(overdue).containsOnly(false);
     }
 
     @Test
@@ -528,9 +551,15 @@ class BatchesIT {
     }
 
     /// Without the inbox, which would hide a second call.
-    private BatchHandler everyDelivery() {
-        return new BatchHandler(
-                topic, (_, _) -> Optional.of(new Routes.Route(Note.class, false)), surroundings, _ -> {});
+    private BiConsumer<List<ConsumerRecord<byte[], byte[]>>, Invoker> everyDelivery() {
+        var batches = new BatchHandler(new TransactionalHandler(
+                topic,
+                (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
+                surroundings,
+                new RetryPolicy(4),
+                _ -> {}));
+        return (records, invoker) -> batches.handle(
+                records, invoker, new BatchLimit(PATIENCE, BatchLimit.Deferral.NEVER, () -> false, nowNs::get));
     }
 
     /// Each with a key of its own.
@@ -555,7 +584,9 @@ class BatchesIT {
                 surroundings.outages(),
                 surroundings.otherServers(),
                 surroundings.observations(),
-                surroundings.logKeys());
+                surroundings.logKeys(),
+                surroundings.maxBatchTime(),
+                surroundings.retryPolicies());
         var factory = new MessageListenerContainerFactory(limited, meters, retries, positions, 1);
         factory.setConsumerFactory(clients.consumers());
         factory.setCommonErrorHandler(DeliveryFailures.errorHandler(clients.deadLetters(), 1, surroundings.outages()));

@@ -42,7 +42,6 @@ import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -61,9 +60,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -83,6 +82,7 @@ class ListenerFaultsIT {
     private static final int KEYS = 12;
     private static final int TASKS_A_ROUND = 50;
     private static final int ATTEMPTS = 2;
+    private static final Duration MAX_BATCH_TIME = Duration.ofMillis(20);
     private static final Map<String, String> CONSUMER = Map.of("group.protocol", "consumer");
 
     /// An instance that is stopped while it joins holds its group up for a session.
@@ -92,6 +92,7 @@ class ListenerFaultsIT {
     enum Disturbance {
         RESTART,
         REBALANCE,
+        STOP_INSIDE_A_BATCH,
         OUTAGE,
         RESTART_IN_OUTAGE,
         REBALANCE_WHILE_RECORDS_WAIT,
@@ -105,6 +106,9 @@ class ListenerFaultsIT {
         THROWS_ONCE(true),
         /// For so long that the consumer is polled beside the handler.
         SLOW_ONCE(true),
+        /// For so long that its batch ends with it.
+        SLOW(true),
+        THROWS_SLOWLY(false),
         UNDECODABLE(false),
         THROWS(false),
         OVERFLOWS_THE_STACK(false),
@@ -154,7 +158,7 @@ class ListenerFaultsIT {
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> instances = new ArrayList<>();
     private final List<Task> tasks = new ArrayList<>();
     private final Set<Task> seen = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger failedBatches = new AtomicInteger();
+    private final AtomicInteger failures = new AtomicInteger();
     private final Map<Task, RecordMetadata> places = new ConcurrentHashMap<>();
     private final Map<MessageListenerContainer, AtomicBoolean> killed = new HashMap<>();
 
@@ -164,6 +168,7 @@ class ListenerFaultsIT {
     private final Map<TopicPartition, Long> highestCommits = new ConcurrentHashMap<>();
     private Map<String, String> protocol = CONSUMER;
     private long recordCount;
+    private volatile Runnable beforeHandler = () -> {};
 
     @BeforeEach
     void create() throws Exception {
@@ -262,6 +267,7 @@ class ListenerFaultsIT {
                         case 0 -> Kind.THROWS_ONCE;
                         case 1 -> Kind.UNDECODABLE;
                         case 2, 3 -> Kind.SENT_TWICE;
+                        case 4, 5, 6, 7 -> Kind.SLOW;
                         default -> Kind.GOOD;
                     });
         }
@@ -275,6 +281,7 @@ class ListenerFaultsIT {
                 sendAndAwaitAny(round);
                 instances.remove(random.nextInt(2)).stop();
             }
+            case STOP_INSIDE_A_BATCH -> stopInsideABatch(round, random);
             case REBALANCE -> {
                 sendAndAwaitAny(round);
                 rebalance(instances.get(random.nextInt(2)));
@@ -291,7 +298,7 @@ class ListenerFaultsIT {
                 sendAndAwaitAny(round.subList(0, TASKS_A_ROUND / 2));
                 try (var _ = outage(random)) {
                     send(round.subList(TASKS_A_ROUND / 2, TASKS_A_ROUND));
-                    awaitFailedBatches();
+                    awaitFailures();
                 }
             }
             case RESTART_IN_OUTAGE -> {
@@ -299,11 +306,28 @@ class ListenerFaultsIT {
                 try (var _ = outage(random)) {
                     send(round);
                     startMissing();
-                    awaitFailedBatches();
+                    awaitFailures();
                     stopAll();
                 }
             }
         }
+    }
+
+    /// The records are there before the instance, so that it polls many at once. A handler stops it.
+    private void stopInsideABatch(List<Task> round, Random random) {
+        stopAll();
+        send(round);
+        var callsLeft = new AtomicInteger(2 + random.nextInt(10));
+        var stopped = new AtomicBoolean();
+        beforeHandler = () -> {
+            if (callsLeft.decrementAndGet() == 0) {
+                instances.getFirst().stop(() -> stopped.set(true));
+            }
+        };
+        startInstance();
+        await().atMost(PATIENCE).untilTrue(stopped);
+        assertThat(callsLeft).as("no call follows the stop").hasValue(0);
+        instances.clear();
     }
 
     private void rebalance(MessageListenerContainer instance) {
@@ -360,6 +384,7 @@ class ListenerFaultsIT {
     }
 
     private void handle(Task task) {
+        beforeHandler.run();
         var first = seen.add(task);
         if (held.contains(task)) {
             throw new NoSuchElementException("not yet");
@@ -373,6 +398,10 @@ class ListenerFaultsIT {
                 }
             }
             case SLOW_ONCE -> jdbc.queryForList("SELECT pg_sleep(?)", first ? 1.2 : 0);
+            case SLOW, THROWS_SLOWLY -> {
+                jdbc.queryForList("SELECT pg_sleep(? / 1000.0)", MAX_BATCH_TIME.toMillis());
+                Assert.state(task.kind() == Kind.SLOW, "no answer");
+            }
             case OVERFLOWS_THE_STACK -> throw new StackOverflowError();
             case CATCHES_A_DUPLICATE -> {
                 try {
@@ -398,7 +427,18 @@ class ListenerFaultsIT {
         var isKilled = new AtomicBoolean();
         var consumers = new KafkaClients(clients.consumers().getConfigurationProperties(), Map.of(), true).consumers();
         consumers.addPostProcessor(consumer -> new Commits(consumer, isKilled));
-        var containers = new MessageListenerContainerFactory(context, meters, retries, positions, 1);
+        var shortBatches = new BatchHandler.Context(
+                context.payloads(),
+                context.inbox(),
+                context.transactions(),
+                context.probe(),
+                context.outages(),
+                context.otherServers(),
+                context.observations(),
+                context.logKeys(),
+                MAX_BATCH_TIME,
+                context.retryPolicies());
+        var containers = new MessageListenerContainerFactory(shortBatches, meters, retries, positions, 1);
         containers.setConsumerFactory(consumers);
         var instance = containers.createContainer(
                 group,
@@ -410,10 +450,10 @@ class ListenerFaultsIT {
                 ? new FixedBackOff(200)
                 : new RetryPolicy(ATTEMPTS).backOff(thrown));
         instance.setCommonErrorHandler(errors);
-        instance.setBatchInterceptor(new FailureCount(failedBatches));
+        errors.setRetryListeners((_, _, _) -> failures.incrementAndGet());
         instance.getContainerProperties().getKafkaConsumerProperties().putAll(protocol);
-        instance.start();
         instances.add(instance);
+        instance.start();
         killed.put(instance, isKilled);
     }
 
@@ -434,23 +474,9 @@ class ListenerFaultsIT {
         }
     }
 
-    private record FailureCount(AtomicInteger count) implements BatchInterceptor<byte[], byte[]> {
-        @Override
-        public ConsumerRecords<byte[], byte[]> intercept(
-                ConsumerRecords<byte[], byte[]> records, Consumer<byte[], byte[]> consumer) {
-            return records;
-        }
-
-        @Override
-        public void failure(
-                ConsumerRecords<byte[], byte[]> records, Exception thrown, Consumer<byte[], byte[]> consumer) {
-            count.incrementAndGet();
-        }
-    }
-
-    private void awaitFailedBatches() {
-        var before = failedBatches.get();
-        await().atMost(PATIENCE).until(() -> failedBatches.get() >= before + 2 * ATTEMPTS);
+    private void awaitFailures() {
+        var before = failures.get();
+        await().atMost(PATIENCE).until(() -> failures.get() >= before + 2 * ATTEMPTS);
     }
 
     private void sendAndAwaitAny(List<Task> some) {

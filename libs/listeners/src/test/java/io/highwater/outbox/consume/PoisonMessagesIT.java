@@ -3,6 +3,8 @@ package io.highwater.outbox.consume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import io.highwater.outbox.consume.internal.failure.RetryPolicies;
+import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,9 +71,11 @@ class PoisonMessagesIT extends ListenerFixture {
     @Test
     void aDeadLetterThatIsRefusedHoldsUpOnlyItsKey() throws Exception {
         var refusals = new AtomicInteger();
-        var handler = new RetainingErrorHandler((_, _, _) -> {
-            throw new IllegalStateException("refusal " + refusals.incrementAndGet());
-        });
+        var handler = new RetainingErrorHandler(
+                (_, _, _) -> {
+                    throw new IllegalStateException("refusal " + refusals.incrementAndGet());
+                },
+                new RetryPolicies(new RetryPolicy(4), Map.of()));
         handler.addNotRetryableExceptions(IllegalStateException.class);
         handler.setBackOffFunction((_, _) -> new FixedBackOff(Duration.ofDays(1).toMillis()));
         var member = member(Map.of());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import io.highwater.outbox.consume.internal.failure.RetryPolicies;
+import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,8 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 class RetainingErrorHandlerTest {
     private final List<String> calls = new ArrayList<>();
     private final Runnable listener = () -> calls.add("listener");
-    private final RetainingErrorHandler handler = new RetainingErrorHandler((_, _, _) -> calls.add("recoverer"));
+    private final RetainingErrorHandler handler = new RetainingErrorHandler(
+            (_, _, _) -> calls.add("recoverer"), new RetryPolicies(new RetryPolicy(4), Map.of()));
     private final MockConsumer<String, String> consumer = new MockConsumer<>("earliest");
     private final MessageListenerContainer container =
             new KafkaMessageListenerContainer<>(

@@ -35,7 +35,7 @@ public class ListenerConfiguration {
             DeadLetterTopics topics,
             MeterRegistry meters) {
         return DeliveryFailures.errorHandler(
-                deadLetters, settings.attempts(), databaseOutages, meters, topics::createIfMissing);
+                deadLetters, settings.retryPolicies(), databaseOutages, meters, topics::createIfMissing);
     }
 
     @Bean({MessageListenerContainerFactory.NAME, "kafkaListenerContainerFactory"})

@@ -34,7 +34,7 @@ public final class ConsumerLagMetrics {
         Stream.ofNullable(container.getContainerProperties().getTopics())
                 .flatMap(Arrays::stream)
                 .forEach(topic -> {
-                    Gauge.builder("highwater.consumer.lag", () -> behind(topic, container) + retries.size(group, topic))
+                    Gauge.builder("highwater.consumer.lag", () -> behind(topic, container) + retries.lag(group, topic))
                             .tags("group", group, "topic", topic)
                             .register(meters);
                     Gauge.builder("highwater.consumer.waiting", () -> retries.size(group, topic))

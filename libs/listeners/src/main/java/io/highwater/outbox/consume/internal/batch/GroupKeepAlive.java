@@ -4,6 +4,7 @@ import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -29,11 +30,11 @@ final class GroupKeepAlive {
     private GroupKeepAlive() {}
 
     /// Runs `work`, which may use the consumer only under the [#lock]. To be called by the consumer's thread.
-    static void keepDuring(Runnable work, Consumer<?, ?> consumer, HandlerTimeout timeout) {
+    static <T> T keepDuring(Supplier<T> work, Consumer<?, ?> consumer, HandlerTimeout timeout) {
         var watch = WATCH.get();
         watch.lend(new Loan(consumer, Thread.currentThread(), timeout));
         try {
-            work.run();
+            return work.get();
         } finally {
             watch.takeBack();
         }

@@ -3,6 +3,7 @@ package io.highwater.outbox.consume.internal.failure;
 import io.highwater.outbox.consume.internal.retry.RetryQueue;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.springframework.kafka.listener.ConsumerAwareRecordRecoverer;
 import org.springframework.kafka.listener.RetryListener;
@@ -13,6 +14,7 @@ import org.springframework.util.backoff.BackOffExecution;
 /// follows only one record of a partition, and waits on the consumer's thread.
 record FailedRecordHandler(
         ConsumerAwareRecordRecoverer recoverer,
+        Predicate<RecordFailure.Defect> isRetryable,
         Function<RecordFailure.Defect, BackOff> backOffs,
         List<RetryListener> listeners) {
     private static final long AFTER_FAILED_RECOVERY_MS = 5_000;
@@ -33,7 +35,7 @@ record FailedRecordHandler(
             }
             var delayMs = waiting.fail(() -> backOffs.apply(defect));
             listeners.forEach(listener -> listener.failedDelivery(record, defect, waiting.failures()));
-            if (delayMs != BackOffExecution.STOP) {
+            if (delayMs != BackOffExecution.STOP && isRetryable.test(defect)) {
                 queue.postpone(waiting, delayMs);
             } else if (recovererWorks && recover(defect, consumer)) {
                 queue.remove(waiting);

@@ -24,7 +24,6 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.util.backoff.BackOff;
-import org.springframework.util.backoff.FixedBackOff;
 
 /// Retains failed records, instead of fetching them again for each attempt. After a defect they wait in the consumer's
 /// [RetryQueue], while it reads on. After an outage the container retains the batch and pauses, as Spring does it. No
@@ -35,13 +34,33 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     /// Short, so that a container can stop while the broker is down.
     private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
 
+    /// Spring does not tell the back-off function which container has failed.
+    private static final ThreadLocal<RetryPolicy> POLICY = new ThreadLocal<>();
+
     private final ConsumerAwareRecordRecoverer recoverer;
+    private final RetryPolicies policies;
     private BiFunction<ConsumerRecord<?, ?>, Exception, @Nullable BackOff> backOffs = (record, thrown) -> null;
 
-    public RetainingErrorHandler(ConsumerAwareRecordRecoverer recoverer) {
+    public RetainingErrorHandler(ConsumerAwareRecordRecoverer recoverer, RetryPolicies policies) {
         super(recoverer);
         this.recoverer = recoverer;
+        this.policies = policies;
+        setBackOffFunction((record, thrown) -> policy().backOff(thrown));
         setSeekAfterError(false);
+    }
+
+    public boolean follows(RetryPolicies expected) {
+        return policies.equals(expected);
+    }
+
+    private RetryPolicy policy() {
+        return Objects.requireNonNullElse(POLICY.get(), policies.defaults());
+    }
+
+    @Override
+    public void clearThreadState() {
+        super.clearThreadState();
+        POLICY.remove();
     }
 
     @Override
@@ -57,14 +76,24 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             ConsumerRecord<?, ?> record,
             Consumer<?, ?> consumer,
             MessageListenerContainer container) {
+        POLICY.set(policies.of(container));
         if (consumer instanceof RetryingConsumer retrying
-                && !Causes.isOutage(thrown)
+                && !policy().isOutageOfAnyKind(thrown)
                 && retrying.retryQueue().hold(record)) {
-            new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
-                    .handle(List.of(new RecordFailure.Defect(record, thrown)), retrying.retryQueue(), consumer);
+            failedRecords().handle(List.of(new RecordFailure.Defect(record, thrown)), retrying.retryQueue(), consumer);
             return true;
         }
         return super.handleOne(thrown, record, consumer, container);
+    }
+
+    @Override
+    public void handleRemaining(
+            Exception thrown,
+            List<ConsumerRecord<?, ?>> records,
+            Consumer<?, ?> consumer,
+            MessageListenerContainer container) {
+        POLICY.set(policies.of(container));
+        super.handleRemaining(thrown, records, consumer, container);
     }
 
     /// The container acknowledges all records of the batch that precede the first one returned here. Spring regroups
@@ -76,14 +105,20 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             Consumer<?, ?> consumer,
             MessageListenerContainer container,
             Runnable invokeListener) {
+        POLICY.set(policies.of(container));
         if (isFromCommit(thrown, batch, consumer)) {
             return ConsumerRecords.empty();
         }
         if (consumer instanceof RetryingConsumer retrying
                 && Causes.failureOf(thrown).orElse(null) instanceof RecordFailure.Defect defect) {
-            retrying.retryQueue().completeExcept(batch.partitions(), defect.unfinished());
-            new FailedRecordHandler(recoverer, this::backOffOf, getRetryListeners())
-                    .handle(defect.all(), retrying.retryQueue(), consumer);
+            retrying.retryQueue()
+                    .completeExcept(
+                            batch.partitions(),
+                            defect.unfinished(),
+                            defect.all().stream()
+                                    .map(RecordFailure.Defect::record)
+                                    .toList());
+            failedRecords().handle(defect.all(), retrying.retryQueue(), consumer);
             return ConsumerRecords.empty();
         }
         ConsumerRecords<K, V> remaining =
@@ -102,6 +137,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             Consumer<?, ?> consumer,
             MessageListenerContainer container,
             Runnable invokeListener) {
+        POLICY.set(policies.of(container));
         if (!isFromCommit(thrown, batch, consumer)) {
             super.handleBatch(thrown, batch, consumer, container, invokeListener);
         }
@@ -131,10 +167,13 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     }
 
     /// By the rules of the superclass, which keeps them to itself.
-    private BackOff backOffOf(RecordFailure.Defect defect) {
-        return getExceptionMatcher().match(defect)
-                ? Objects.requireNonNullElse(backOffs.apply(defect.record(), defect), SeekUtils.DEFAULT_BACK_OFF)
-                : new FixedBackOff(0, 0);
+    private FailedRecordHandler failedRecords() {
+        return new FailedRecordHandler(
+                recoverer,
+                defect -> getExceptionMatcher().match(defect) && policy().isRetryable(defect),
+                defect ->
+                        Objects.requireNonNullElse(backOffs.apply(defect.record(), defect), SeekUtils.DEFAULT_BACK_OFF),
+                getRetryListeners());
     }
 
     /// What a listener throws arrives wrapped. So this batch has taken effect, and only its offsets are to be committed

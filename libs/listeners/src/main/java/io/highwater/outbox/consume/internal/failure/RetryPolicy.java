@@ -1,29 +1,82 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import static io.highwater.outbox.consume.internal.failure.Causes.causeOf;
-import static io.highwater.outbox.consume.internal.failure.Causes.isOutage;
-import static io.highwater.outbox.consume.internal.failure.Causes.isUndecodable;
-
 import io.highwater.outbox.outage.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ExceptionDepthComparator;
+import org.springframework.util.ExceptionTypeFilter;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.ExponentialBackOff;
 
-/// How often a record is tried, and after which waits.
+/// How often a listener's records are tried, and after which waits.
 ///
-/// @param attempts how often a message is handed to a defective handler before it is a dead letter
-public record RetryPolicy(int attempts) {
-    public BackOff backOff(@Nullable Throwable thrown) {
-        var backOff = new ExponentialBackOff(200, 2);
-        backOff.setMaxInterval(5_000);
-        if (!isOutage(thrown)) {
-            backOff.setMaxAttempts(attemptsAfter(causeOf(thrown)) - 1);
+/// @param attempts     how often a message is handed to a defective handler before it is a dead letter
+/// @param notRetryable exceptions that make a dead letter at once
+/// @param outages      exceptions for which the listener waits without a limit
+public record RetryPolicy(
+        int attempts,
+        Delays delays,
+        List<Class<? extends Throwable>> notRetryable,
+        List<Class<? extends Throwable>> outages) {
+    /// The parameters of Spring's `ExponentialBackOff`.
+    public record Delays(Duration initial, double multiplier, Duration max, Duration jitter) {
+        public static final Delays DEFAULT =
+                new Delays(Duration.ofMillis(200), 2, Duration.ofSeconds(5), Duration.ZERO);
+
+        private ExponentialBackOff backOff() {
+            var backOff = new ExponentialBackOff(initial.toMillis(), multiplier);
+            backOff.setMaxInterval(max.toMillis());
+            backOff.setJitter(jitter.toMillis());
+            return backOff;
         }
+    }
+
+    public RetryPolicy(int attempts) {
+        this(attempts, Delays.DEFAULT, List.of(), List.of());
+    }
+
+    public BackOff backOff(@Nullable Throwable thrown) {
+        if (isOutageOfAnyKind(thrown)) {
+            // The consumer sleeps through these waits, so longer ones could cost it its partitions.
+            return Delays.DEFAULT.backOff();
+        }
+        var backOff = delays.backOff();
+        backOff.setMaxAttempts(attemptsAfter(Causes.causeOf(thrown)) - 1);
         return backOff;
     }
 
+    /// Whether it is one of the [#outages].
+    public boolean isOutage(@Nullable Throwable thrown) {
+        return closestMatch(thrown).filter(outages::contains).isPresent();
+    }
+
+    /// False if it is [#notRetryable].
+    public boolean isRetryable(@Nullable Throwable thrown) {
+        return closestMatch(thrown).filter(notRetryable::contains).isEmpty();
+    }
+
+    /// A typed listener has applied the lists already, after it has asked the servers.
+    boolean isOutageOfAnyKind(@Nullable Throwable thrown) {
+        return Causes.failureOf(thrown).isPresent()
+                ? Causes.isOutage(thrown)
+                : isOutage(thrown) || (isRetryable(thrown) && Causes.isOutage(thrown));
+    }
+
+    /// The outermost listed exception decides, by the nearest of its listed superclasses.
+    private Optional<Class<? extends Throwable>> closestMatch(@Nullable Throwable thrown) {
+        var listed = Stream.concat(notRetryable.stream(), outages.stream()).toList();
+        var filter = new ExceptionTypeFilter(listed, List.of(), false);
+        return Causes.causes(Causes.causeOf(thrown))
+                .filter(cause -> !(cause instanceof NackException) && filter.match(cause.getClass()))
+                .findFirst()
+                .map(cause -> ExceptionDepthComparator.findClosestMatch(listed, cause));
+    }
+
     private long attemptsAfter(Throwable cause) {
-        if (isUndecodable(cause)) {
+        if (Causes.isUndecodable(cause) || !isRetryable(cause)) {
             return 1;
         }
         // A deadlock, a time-out or a lost connection often passes.

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// The unfinished records of one partition: those that wait, and those that the container has got. One that is tried
-/// again is both.
+/// The unfinished records of one partition: those that wait, those that are deferred, and those that the container has
+/// got. One that is tried again both waits and is delivered.
 ///
 /// Thread-safety: none.
 final class PartitionQueue {
@@ -29,6 +29,11 @@ final class PartitionQueue {
             Comparator.<WaitingRecord>comparingLong(head -> head.dueMs).thenComparingLong(WaitingRecord::offset));
 
     private List<ConsumerRecord<?, ?>> delivered = List.of();
+
+    /// The rest of a batch that has ended early, in order. None of their keys waits.
+    private final List<ConsumerRecord<?, ?>> deferred = new ArrayList<>();
+
+    private long deferredSinceMs;
     private long bytes;
 
     /// Keeps the records whose key waits, and delivers the others.
@@ -64,13 +69,22 @@ final class PartitionQueue {
         return new ArrayList<>(delivered);
     }
 
-    /// Ends the delivery. Records at unfinished offsets wait; the others are done.
-    void settle(LongPredicate isUnfinished, long nowMs) {
+    List<ConsumerRecord<?, ?>> deliverDeferred() {
+        delivered = List.copyOf(deferred);
+        deferred.clear();
+        return new ArrayList<>(delivered);
+    }
+
+    /// Ends the delivery. Failed records wait, with the later ones of their keys. Other unfinished ones are deferred.
+    void settle(LongPredicate isUnfinished, LongPredicate hasFailed, long nowMs) {
         for (var record : delivered) {
-            if (isUnfinished.test(record.offset())) {
+            if (!isUnfinished.test(record.offset())) {
+                find(record.offset()).ifPresent(this::remove);
+            } else if (hasFailed.test(record.offset()) || byKey.containsKey(RecordKey.of(record))) {
                 add(record, nowMs);
             } else {
-                find(record.offset()).ifPresent(this::remove);
+                deferred.add(record);
+                deferredSinceMs = nowMs;
             }
         }
         delivered = List.of();
@@ -111,7 +125,7 @@ final class PartitionQueue {
 
     void redeliverAt(long dueMs) {
         delivered.forEach(record -> find(record.offset()).ifPresent(waiting -> postpone(waiting, dueMs)));
-        settle(offset -> true, dueMs);
+        settle(offset -> true, offset -> true, dueMs);
     }
 
     Optional<WaitingRecord> find(long offset) {
@@ -132,7 +146,19 @@ final class PartitionQueue {
     long firstUnfinishedOffset() {
         return Math.min(
                 byOffset.isEmpty() ? Long.MAX_VALUE : byOffset.firstKey(),
-                delivered.isEmpty() ? Long.MAX_VALUE : delivered.getFirst().offset());
+                Math.min(firstOffsetOf(delivered), firstOffsetOf(deferred)));
+    }
+
+    private static long firstOffsetOf(List<ConsumerRecord<?, ?>> records) {
+        return records.isEmpty() ? Long.MAX_VALUE : records.getFirst().offset();
+    }
+
+    int deferredCount() {
+        return deferred.size();
+    }
+
+    long deferredSinceMs() {
+        return deferredSinceMs;
     }
 
     int size() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -41,20 +42,33 @@ public final class RetryQueue {
 
     /// What was delivered of these partitions is finished.
     public synchronized void complete(Collection<TopicPartition> delivered) {
-        queuesOf(delivered).forEach(queue -> queue.settle(offset -> false, nowMs()));
+        queuesOf(delivered).forEach(queue -> queue.settle(offset -> false, offset -> false, nowMs()));
     }
 
-    /// As [#complete], except that the unfinished records wait. They are due at once.
+    /// As [#complete], except for the unfinished records. Those that need not wait are deferred: they come again in
+    /// their order, before their partition is read on.
+    ///
+    /// @param failed those of the unfinished ones whose keys must wait; they are due at once
     public synchronized void completeExcept(
-            Collection<TopicPartition> delivered, Collection<? extends ConsumerRecord<?, ?>> unfinished) {
-        var offsets = unfinished.stream()
-                .collect(Collectors.groupingBy(
-                        RecordKey::partitionOf, Collectors.mapping(ConsumerRecord::offset, Collectors.toSet())));
-        reordered.addAll(offsets.keySet());
+            Collection<TopicPartition> delivered,
+            Collection<? extends ConsumerRecord<?, ?>> unfinished,
+            Collection<? extends ConsumerRecord<?, ?>> failed) {
+        var unfinishedOffsets = offsetsOf(unfinished);
+        var failedOffsets = offsetsOf(failed);
+        reordered.addAll(unfinishedOffsets.keySet());
         for (var partition : delivered) {
             queueOf(partition)
-                    .ifPresent(queue -> queue.settle(offsets.getOrDefault(partition, Set.of())::contains, nowMs()));
+                    .ifPresent(queue -> queue.settle(
+                            unfinishedOffsets.getOrDefault(partition, Set.of())::contains,
+                            failedOffsets.getOrDefault(partition, Set.of())::contains,
+                            nowMs()));
         }
+    }
+
+    private static Map<TopicPartition, Set<Long>> offsetsOf(Collection<? extends ConsumerRecord<?, ?>> records) {
+        return records.stream()
+                .collect(Collectors.groupingBy(
+                        RecordKey::partitionOf, Collectors.mapping(ConsumerRecord::offset, Collectors.toSet())));
     }
 
     /// For a listener of single records: this one is finished, and so are those that were delivered before it.
@@ -145,6 +159,22 @@ public final class RetryQueue {
                 .orElse(List.of());
     }
 
+    /// The records of the partition that has been deferred longest; none if these partitions have none.
+    synchronized List<ConsumerRecord<?, ?>> deliverDeferred(Set<TopicPartition> among) {
+        return queuesOf(withDeferred(among))
+                .min(Comparator.comparingLong(PartitionQueue::deferredSinceMs))
+                .map(PartitionQueue::deliverDeferred)
+                .orElse(List.of());
+    }
+
+    /// Those of the partitions that have deferred records, and therefore must not be fetched.
+    synchronized List<TopicPartition> withDeferred(Set<TopicPartition> among) {
+        return among.stream()
+                .filter(partition ->
+                        queueOf(partition).map(PartitionQueue::deferredCount).orElse(0) > 0)
+                .toList();
+    }
+
     /// The partitions that have used their equal share, once the limit is reached. The others can still fill theirs,
     /// so less than twice the limit waits, and one poll for each partition.
     synchronized Set<TopicPartition> full() {
@@ -169,10 +199,10 @@ public final class RetryQueue {
                 queueOf(partition).map(PartitionQueue::firstUnfinishedOffset).orElse(position));
     }
 
-    synchronized int size(String topic) {
+    synchronized int count(String topic, ToIntFunction<PartitionQueue> records) {
         return partitions.entrySet().stream()
                 .filter(each -> each.getKey().topic().equals(topic))
-                .mapToInt(each -> each.getValue().size())
+                .mapToInt(each -> records.applyAsInt(each.getValue()))
                 .sum();
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 
 /// The queues of all consumers of an application.
@@ -30,9 +31,18 @@ public final class RetryQueues {
 
     /// How many records wait.
     public int size(String group, String topic) {
+        return count(group, topic, PartitionQueue::size);
+    }
+
+    /// How many records wait or are deferred.
+    public int lag(String group, String topic) {
+        return count(group, topic, queue -> queue.size() + queue.deferredCount());
+    }
+
+    private int count(String group, String topic, ToIntFunction<PartitionQueue> records) {
         return groups.entrySet().stream()
                 .filter(each -> each.getValue().equals(group))
-                .mapToInt(each -> each.getKey().size(topic))
+                .mapToInt(each -> each.getKey().count(topic, records))
                 .sum();
     }
 

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -26,20 +25,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: as the consumer.
 public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
-    /// How long retries may follow one another before new records have their turn.
-    private static final long RETRY_SLICE_MS = 50;
-
     /// Under the consumer protocol, a poll needs a moment of the client's background thread.
     private static final long MIN_POLL_MS = 5;
 
     private final RetryQueue queue;
     private final Runnable onClose;
-    private final Set<TopicPartition> full = new HashSet<>();
+    private final Set<TopicPartition> pausedForPoll = new HashSet<>();
 
     /// Under the consumer protocol they keep their positions for a moment, beyond the records that were forgotten.
     private final Set<TopicPartition> revoked = new HashSet<>();
 
-    private OptionalLong sliceEndMs = OptionalLong.empty();
+    private final TimeSlice retrySlice = new TimeSlice();
+    private final TimeSlice deferredSlice = new TimeSlice();
+    private int pollSize;
 
     RetryingConsumer(Consumer<byte[], byte[]> consumer, RetryQueue queue, Runnable onClose) {
         super(consumer);
@@ -49,6 +47,11 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     public RetryQueue retryQueue() {
         return queue;
+    }
+
+    /// How many records the current batch had before any were deferred.
+    public int pollSize() {
+        return pollSize;
     }
 
     /// For polls beside a handler. They must neither deliver records nor use up the turn of new ones.
@@ -97,32 +100,61 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
-        var wanted = new HashSet<>(delegate.assignment());
-        wanted.removeAll(delegate.paused());
+        var wanted = unpaused();
         // A container pauses while it still has records. So it has finished these, though perhaps by a filter.
         queue.complete(wanted);
-
-        var endMs = sliceEndMs.orElse(queue.nowMs() + RETRY_SLICE_MS);
-        List<ConsumerRecord<?, ?>> due = queue.nowMs() < endMs ? queue.deliverDue(wanted) : List.of();
-        if (!due.isEmpty()) {
-            sliceEndMs = OptionalLong.of(endMs);
-            return batchOf(Map.of(RecordKey.partitionOf(due.getFirst()), due));
+        var records = next(wanted, timeout);
+        // An empty poll would make the container publish an idle event in the middle of a backlog.
+        while (records.isEmpty() && !queue.withDeferred(unpaused()).isEmpty()) {
+            records = next(unpaused(), timeout);
         }
-        sliceEndMs = OptionalLong.empty();
-        var untilDue = Duration.ofMillis(Math.max(MIN_POLL_MS, queue.nextDueMs(wanted) - queue.nowMs()));
-        return fetch(wanted, untilDue.compareTo(timeout) < 0 ? untilDue : timeout);
+        return records;
     }
 
-    /// Full partitions pause only for the poll, so that this never undoes a pause of the application, nor the reverse.
+    private Set<TopicPartition> unpaused() {
+        var partitions = new HashSet<>(delegate.assignment());
+        partitions.removeAll(delegate.paused());
+        return partitions;
+    }
+
+    private ConsumerRecords<byte[], byte[]> next(Set<TopicPartition> wanted, Duration timeout) {
+        var queued = retrySlice.take(queue.nowMs(), () -> queue.deliverDue(wanted));
+        if (queued.isEmpty()) {
+            queued = deferredSlice.take(queue.nowMs(), () -> queue.deliverDeferred(wanted));
+        } else {
+            pollSize = queued.size();
+        }
+        return queued.isEmpty()
+                ? admit(fetch(wanted, timeout))
+                : batchOf(Map.of(RecordKey.partitionOf(queued.getFirst()), queued));
+    }
+
     private ConsumerRecords<byte[], byte[]> fetch(Set<TopicPartition> wanted, Duration timeout) {
-        queue.full().stream().filter(wanted::contains).forEach(full::add);
+        var deferred = queue.withDeferred(wanted);
+        var untilDue = Duration.ofMillis(
+                Math.max(MIN_POLL_MS, deferred.isEmpty() ? queue.nextDueMs(wanted) - queue.nowMs() : 0));
+        pausedForPoll.addAll(deferred);
+        queue.full().stream().filter(wanted::contains).forEach(pausedForPoll::add);
+        var fetched = pollWithPauses(untilDue.compareTo(timeout) < 0 ? untilDue : timeout);
+        if (!fetched.isEmpty()) {
+            pollSize = fetched.count();
+        } else if (deferred.isEmpty()) {
+            retrySlice.resume();
+        } else {
+            deferredSlice.resume();
+        }
+        return fetched;
+    }
+
+    /// Partitions pause only for the poll, so that this never undoes a pause of the application, nor the reverse.
+    private ConsumerRecords<byte[], byte[]> pollWithPauses(Duration timeout) {
         try {
-            delegate.pause(List.copyOf(full));
-            return admit(delegate.poll(timeout));
+            delegate.pause(List.copyOf(pausedForPoll));
+            return delegate.poll(timeout);
         } finally {
             queue.assign(delegate.assignment());
-            full.forEach(this::resume);
-            full.clear();
+            pausedForPoll.forEach(this::resume);
+            pausedForPoll.clear();
         }
     }
 
@@ -207,7 +239,7 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
                 lastCommit.run();
             } finally {
                 queue.revoke(partitions);
-                full.removeAll(partitions);
+                pausedForPoll.removeAll(partitions);
                 revoked.addAll(partitions);
             }
         }

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionTimedOutException;
 
-/// The time limit of the listeners' transactions. Spring's own is checked only by statements, so a handler that hangs
+/// The time limit of each handler. Spring's own is checked only by statements, so a handler that hangs
 /// elsewhere would keep its rows of the inbox locked against the next owner of its partition.
 ///
 /// Thread-safety: any thread.
@@ -39,6 +39,16 @@ public final class HandlerTimeout {
         var run = new Run(group, subject);
         runs.put(run.thread, run);
         return run;
+    }
+
+    /// The one that the current thread has begun.
+    Run current() {
+        return Objects.requireNonNull(runs.get(Thread.currentThread()));
+    }
+
+    /// Whether no handler is running.
+    public boolean isIdle() {
+        return runs.isEmpty();
     }
 
     /// Applies the limit to work outside of a transaction.
@@ -88,9 +98,9 @@ public final class HandlerTimeout {
     /// One transaction or call. Its lock keeps an abort from hitting what thread and connection do next.
     final class Run implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
-        private final long startNs = nowNs.getAsLong();
+        private volatile long startNs = nowNs.getAsLong();
         private final String group;
-        private final String subject;
+        private volatile String subject;
         private @Nullable Backend backend;
         private @Nullable TransactionTimedOutException timedOut;
         private boolean warned;
@@ -99,6 +109,14 @@ public final class HandlerTimeout {
         private Run(String group, String subject) {
             this.group = group;
             this.subject = subject;
+        }
+
+        /// Starts the time anew, unless it has already run out.
+        synchronized void restart(String next) {
+            if (timedOut == null) {
+                subject = next;
+                startNs = nowNs.getAsLong();
+            }
         }
 
         synchronized void uses(@Nullable Backend next) {
@@ -147,7 +165,7 @@ public final class HandlerTimeout {
         }
 
         private synchronized boolean abort() {
-            if (closed) {
+            if (closed || !hasTaken(limit)) {
                 return false;
             }
             if (timedOut == null) {

@@ -89,6 +89,34 @@ public final class ListenerTransactions {
         }
     }
 
+    /// Gives the next handler of the current transaction the whole time limit, and the same to its callbacks.
+    ///
+    /// @param subject what it works on, for health and errors
+    public void beginHandler(String subject) {
+        var run = timeout.current();
+        run.restart(subject);
+        run.throwIfAborted();
+        TransactionSynchronizationManager.registerSynchronization(new TimeoutRestart(run, subject));
+    }
+
+    /// Spring calls synchronizations in the order of their registration, so this one precedes those of its handler.
+    private record TimeoutRestart(HandlerTimeout.Run run, String subject) implements TransactionSynchronization {
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            run.restart(subject);
+        }
+
+        @Override
+        public void afterCommit() {
+            run.restart(subject);
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            run.restart(subject);
+        }
+    }
+
     private static final class Completion implements TransactionSynchronization {
         private final HandlerTimeout.Run run;
         private @Nullable Backend backend;

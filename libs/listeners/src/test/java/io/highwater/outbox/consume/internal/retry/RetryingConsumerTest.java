@@ -29,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
@@ -51,6 +52,11 @@ class RetryingConsumerTest {
     private final AtomicLong nowMs = new AtomicLong();
     private final RetryQueues queues = new RetryQueues(BUFFER_BYTES, () -> nowMs.get() * 1_000_000);
     private boolean handlesSingleRecords;
+
+    /// After so many calls of the handler, a batch ends early.
+    private int maxCalls = Integer.MAX_VALUE;
+
+    private long callMs;
     private ConsumerRebalanceListener rebalances;
     private Consumer<byte[], byte[]> consumer = start();
 
@@ -75,12 +81,14 @@ class RetryingConsumerTest {
                     if (random.nextInt(10) == 0) {
                         commit(); // as a container does after a rebalance
                     }
+                    maxCalls = random.nextBoolean() ? 1 + random.nextInt(POLL_RECORDS) : Integer.MAX_VALUE;
+                    callMs = random.nextInt(5) == 0 ? 600 : 0;
                     handle(batch, _ -> random.nextInt(4) == 0);
                 }
             }
         }
         assign(consumer, BOTH);
-        run(200, _ -> false);
+        run(400, _ -> false);
 
         assertThat(committed).isEqualTo(Map.of(FIRST, 200L, SECOND, 200L));
         assertThat(finished.stream()
@@ -96,6 +104,46 @@ class RetryingConsumerTest {
         handlesSingleRecords = true;
 
         keysKeepTheirOrderAndNoCommitPassesAnUnfinishedRecord(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 20, 21, 22})
+    void aBacklogOfQuickRecordsWaitsForFewSlowFailures(int earlierPolls) {
+        IntStream.range(0, 10).forEach(key -> append(FIRST, key));
+        maxCalls = 1;
+        callMs = 1_200;
+        run(earlierPolls, _ -> true);
+        IntStream.range(0, 500).forEach(key -> append(SECOND, key));
+        var sentMs = nowMs.get();
+
+        while (finished.size() < 500 && nowMs.get() < sentMs + 6_000) {
+            var batch = poll();
+            var isSlow = batch.partitions().contains(FIRST);
+            maxCalls = isSlow ? 1 : POLL_RECORDS;
+            callMs = isSlow ? 1_200 : 0;
+            handle(batch, _ -> isSlow);
+        }
+
+        assertThat(finished).hasSize(500);
+    }
+
+    @Test
+    void slowPartitionsTakeTurnsAndEachKeepsItsOrderAndOnePollInMemory() {
+        BOTH.forEach(partition -> IntStream.range(0, 100).forEach(number -> append(partition, number % 3)));
+        maxCalls = 2;
+        callMs = 600;
+
+        run(21, _ -> false);
+
+        assertThat(finished).as("no poll was empty").hasSize(42);
+        assertThat(committed.values()).allMatch(offset -> offset >= 16);
+        assertThat(committed.get(FIRST) + committed.get(SECOND)).isEqualTo(42);
+        assertThat(finished)
+                .filteredOn(record -> record.partition() == 0)
+                .extracting(ConsumerRecord::offset)
+                .isSorted();
+        assertThat(queues.lag("readers", "notes")).isBetween(1, 2 * POLL_RECORDS);
+        assertThat(queues.size("readers", "notes")).isZero();
     }
 
     @Test
@@ -189,8 +237,11 @@ class RetryingConsumerTest {
         }
         var failed = new HashMap<RecordKey, ConsumerRecord<?, ?>>();
         var unfinished = new ArrayList<ConsumerRecord<?, ?>>();
+        var calls = 0;
         for (var record : batch) {
-            if (failed.containsKey(RecordKey.of(record)) || fails.test(record)) {
+            if (failed.containsKey(RecordKey.of(record)) || calls++ >= maxCalls) {
+                unfinished.add(record);
+            } else if (fails.test(record)) {
                 failed.putIfAbsent(RecordKey.of(record), record);
                 unfinished.add(record);
             } else {
@@ -201,7 +252,8 @@ class RetryingConsumerTest {
                     new OffsetAndMetadata(record.offset() + 1),
                     BinaryOperator.maxBy(Comparator.comparingLong(OffsetAndMetadata::offset)));
         }
-        queue().completeExcept(batch.partitions(), unfinished);
+        nowMs.addAndGet(callMs * Math.min(calls, maxCalls));
+        queue().completeExcept(batch.partitions(), unfinished, failed.values());
         for (var record : failed.values()) {
             var waiting = queue().find(record).orElseThrow();
             queue().postpone(waiting, waiting.fail(() -> new FixedBackOff(100)));

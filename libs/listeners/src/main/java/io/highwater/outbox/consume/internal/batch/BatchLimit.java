@@ -1,0 +1,86 @@
+package io.highwater.outbox.consume.internal.batch;
+
+import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+
+/// Ends the work on one poll early: when its time is up, or when its container stops.
+///
+/// Thread-safety: none.
+public final class BatchLimit {
+    /// When the rest of a poll can be handed back to the consumer. Otherwise it is handled in further transactions.
+    public enum Deferral {
+        /// The offsets do not pass the consumer's queue, as when they are sent to a Kafka transaction.
+        NEVER,
+        /// The container's interceptor would see the records twice, and might discard them as duplicates.
+        AT_STOP,
+        /// The application's error handler decides what becomes of the records behind a failed one.
+        WITHOUT_FAILURES,
+        ALWAYS;
+
+        static Deferral of(AbstractMessageListenerContainer<?, ?> container) {
+            if (hasTransactionManager(container.getContainerProperties())) {
+                return NEVER;
+            }
+            if (container.getBatchInterceptor() != null) {
+                return AT_STOP;
+            }
+            return container.getCommonErrorHandler() instanceof RetainingErrorHandler errors
+                            && !errors.seeksAfterHandling()
+                    ? ALWAYS
+                    : WITHOUT_FAILURES;
+        }
+
+        @SuppressWarnings("removal") // The container still uses it.
+        private static boolean hasTransactionManager(ContainerProperties properties) {
+            return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
+        }
+    }
+
+    private final Duration maxTime;
+    private final Deferral deferral;
+    private final BooleanSupplier isStopping;
+    private final LongSupplier nowNs;
+    private OptionalLong batchStartNs = OptionalLong.empty();
+    private long handlersStartNs;
+
+    public BatchLimit(Duration maxTime, Deferral deferral, BooleanSupplier isStopping, LongSupplier nowNs) {
+        this.maxTime = maxTime;
+        this.deferral = deferral;
+        this.isStopping = isStopping;
+        this.nowNs = nowNs;
+    }
+
+    /// To be asked before each transaction. The first is always allowed, so that each poll makes progress.
+    boolean allowsTransaction(boolean hasFailures) {
+        if (batchStartNs.isEmpty()) {
+            batchStartNs = OptionalLong.of(nowNs.getAsLong());
+            return true;
+        }
+        return switch (deferral) {
+            case NEVER -> true;
+            case AT_STOP -> hasFailures || !isStopping.getAsBoolean();
+            case WITHOUT_FAILURES -> hasFailures || !isReached(batchStartNs.getAsLong());
+            case ALWAYS -> !isReached(batchStartNs.getAsLong());
+        };
+    }
+
+    /// To be asked before each handler of a transaction. The time before the first does not count, because a database
+    /// that is slow to lock needs large batches most.
+    boolean allowsHandler(int index) {
+        if (index == 0) {
+            handlersStartNs = nowNs.getAsLong();
+            return true;
+        }
+        return !isReached(handlersStartNs);
+    }
+
+    private boolean isReached(long startNs) {
+        return isStopping.getAsBoolean()
+                || Duration.ofNanos(nowNs.getAsLong() - startNs).compareTo(maxTime) >= 0;
+    }
+}

@@ -1,0 +1,34 @@
+package io.highwater.outbox.consume.internal.retry;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/// Shares a consumer's thread between one source of records and those of lower priority. A handler cannot be
+/// interrupted at the end of a slice, so the others then get as much time as the slice has really taken.
+///
+/// Thread-safety: none.
+final class TimeSlice {
+    private static final long LENGTH_MS = 50;
+
+    private OptionalLong startMs = OptionalLong.empty();
+    private long nextStartMs;
+
+    /// Returns the next records of the source, or none if it is the others' turn. The last ones are handled by now.
+    <T> List<T> take(long nowMs, Supplier<List<T>> source) {
+        var usedMs = nowMs - startMs.orElse(nowMs);
+        List<T> records = nowMs >= nextStartMs && usedMs < LENGTH_MS ? source.get() : List.of();
+        if (!records.isEmpty()) {
+            startMs = OptionalLong.of(startMs.orElse(nowMs));
+        } else if (startMs.isPresent()) {
+            startMs = OptionalLong.empty();
+            nextStartMs = nowMs + usedMs;
+        }
+        return records;
+    }
+
+    /// The others have nothing to do, so the next slice may start at once.
+    void resume() {
+        nextStartMs = 0;
+    }
+}

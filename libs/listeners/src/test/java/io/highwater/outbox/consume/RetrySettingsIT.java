@@ -1,0 +1,113 @@
+package io.highwater.outbox.consume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+
+@Tag("full")
+class RetrySettingsIT extends ConfiguredListenerFixture {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aListenerHasItsOwnAttempts(boolean byId) {
+        send(0, "bad");
+
+        application(
+                        _ -> {
+                            throw new IllegalStateException("no good");
+                        },
+                        "attempts=1",
+                        "backoff.delay=0",
+                        "overrides.%s.attempts=30".formatted(byId ? "desk" : name))
+                .run(this::startAndAwaitDeadLetter);
+
+        assertThat(calls).hasSize(30);
+    }
+
+    @Test
+    void anExceptionThatIsNotRetryableEndsTheAttemptsWheneverItComes() {
+        send(0, "bad");
+
+        application(
+                        _ -> {
+                            throw new IllegalStateException(calls.size() < 2 ? null : new NumberFormatException());
+                        },
+                        "overrides.desk.not-retryable-exceptions=java.lang.IllegalArgumentException")
+                .run(this::startAndAwaitDeadLetter);
+
+        assertThat(calls).hasSize(2);
+    }
+
+    @Test
+    void anOutageExceptionUsesUpNoAttemptAndShowsInHealth() {
+        send(0, "ann");
+        var isDown = new AtomicBoolean(true);
+
+        application(
+                        _ -> {
+                            if (isDown.get()) {
+                                throw new UncheckedIOException(new ConnectException("the calendar is down"));
+                            }
+                        },
+                        "attempts=1",
+                        "overrides.desk.outage-exceptions=java.io.IOException")
+                .run(context -> {
+                    desk(context).start();
+                    awaitThat(() -> calls.size() > 2);
+                    assertThat(context.getBean(ListenersHealthIndicator.class)
+                                    .health()
+                                    .toString())
+                            .contains("WAITING", "the calendar is down");
+                    isDown.set(false);
+                    awaitThat(() -> handled.contains("ann"));
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "overrides.desk.attempts=0",
+                "overrides.desk.atempts=2",
+                "overrides.desk.concurrency=2",
+                "overrides.front.desk.attempts=2",
+                "outage-exceptions=no.such.Type",
+                "max-batch-time=-1s"
+            })
+    void aWrongSettingStopsTheStartByName(String setting) {
+        application(_ -> {}, setting)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("highwater.listener." + setting.substring(0, setting.indexOf('='))));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aListenerThatDoesNotExistIsNamed(CapturedOutput log) {
+        application(_ -> {}, "overrides.desk.attempts=2", "overrides[front.desk].attempts=2")
+                .run(_ -> assertThat(log)
+                        .contains("overrides.front.desk is not used")
+                        .doesNotContain("overrides.desk"));
+    }
+
+    private void startAndAwaitDeadLetter(ApplicationContext context) {
+        desk(context).start();
+        var deadLetters = new TopicPartition(name + "-dlt", 0);
+        awaitThat(() -> admin.listOffsets(Map.of(deadLetters, OffsetSpec.latest()))
+                        .partitionResult(deadLetters)
+                        .get()
+                        .offset()
+                == 1);
+    }
+}
