@@ -1,8 +1,12 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.consume.internal.position.PositionTracker;
+import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.position.ResetPolicy;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
+import io.highwater.outbox.consume.internal.position.StallMonitor;
+import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -10,21 +14,23 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Gives the consumers of any factory a retry queue, and a watch on their positions.
 ///
-/// @param advice what their container needs, asked at each start
+/// @param decoration what their container needs, asked at each start
 record DecoratingConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
-        RetryQueues retries,
-        PositionTracker positions,
-        Supplier<Advice> advice)
+        ConsumerDecorators decorators,
+        Supplier<MessageListenerContainer> container,
+        Supplier<Decoration> decoration)
         implements ConsumerFactory<byte[], byte[]> {
-    enum Advice {
-        /// For a container that commits in ways which the advice does not see.
+    enum Decoration {
+        /// For a container that commits in ways which the decorators do not see.
         NONE,
         POSITIONS,
         POSITIONS_AND_RETRIES
@@ -36,12 +42,12 @@ record DecoratingConsumerFactory(
             @Nullable String clientIdPrefix,
             @Nullable String clientIdSuffix,
             @Nullable Properties properties) {
-        var wanted = advice.get();
+        var wanted = decoration.get();
         var overrides = new Properties();
         if (properties != null) {
             overrides.putAll(properties);
         }
-        if (wanted == Advice.NONE
+        if (wanted == Decoration.NONE
                 || Boolean.parseBoolean(setting(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, overrides))) {
             return delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, properties);
         }
@@ -52,11 +58,36 @@ record DecoratingConsumerFactory(
             overrides.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         }
         var consumer = delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, overrides);
-        var watched = policy.map(it -> positions.addTo(consumer, group, it)).orElse(consumer);
-        return wanted == Advice.POSITIONS
+        var watched = policy.map(it -> decorators.positions().addTo(consumer, group, it))
+                .orElse(consumer);
+        if (!group.isEmpty()) {
+            watched = decorators
+                    .stalls()
+                    .addTo(
+                            watched,
+                            group,
+                            container.get(),
+                            accessOf(overrides),
+                            Duration.ofMillis(
+                                    Long.parseLong(setting(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, overrides))));
+        }
+        return wanted == Decoration.POSITIONS
                 ? watched
-                : retries.addTo(
-                        watched, group, Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides)));
+                : decorators
+                        .retries()
+                        .addTo(
+                                watched,
+                                group,
+                                Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides)));
+    }
+
+    private StallMonitor.Access accessOf(Properties overrides) {
+        var settings = new HashMap<>(getConfigurationProperties());
+        overrides.forEach((name, value) -> settings.put(name.toString(), value));
+        return new StallMonitor.Access(
+                TopicProvisioner.impatient(KafkaClients.adminOf(settings)),
+                IsolationLevel.valueOf(setting(ConsumerConfig.ISOLATION_LEVEL_CONFIG, overrides)
+                        .toUpperCase(Locale.ROOT)));
     }
 
     /// Empty if it has no default either.

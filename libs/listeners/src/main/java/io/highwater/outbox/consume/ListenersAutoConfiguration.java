@@ -13,6 +13,7 @@ import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import io.highwater.outbox.consume.internal.position.PositionTable;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
+import io.highwater.outbox.consume.internal.position.StallMonitor;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.topic.AclCheck;
 import io.highwater.outbox.consume.internal.topic.DeadLetterTopics;
@@ -170,6 +171,12 @@ public final class ListenersAutoConfiguration {
     }
 
     @Bean
+    ConsumerDecorators highwaterConsumerDecorators(
+            PositionTracker positions, LostRecordsReporter losses, RetryQueues retries) {
+        return new ConsumerDecorators(positions, new StallMonitor(losses, System::nanoTime), retries);
+    }
+
+    @Bean
     BatchHandler.Context highwaterListenerSurroundings(
             PayloadReader payloads,
             Inbox inbox,
@@ -213,14 +220,13 @@ public final class ListenersAutoConfiguration {
     MessageListenerContainerFactory highwaterListenerContainerFactory(
             BatchHandler.Context context,
             KafkaClients clients,
-            RetryQueues retries,
-            PositionTracker positions,
+            ConsumerDecorators decorators,
             ListenerSettings settings,
             KafkaProperties properties,
             DeadLetterTopics deadLetterTopics,
             ObjectProvider<MeterRegistry> registries) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
-        var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
+        var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
         factory.setConsumerFactory(clients.consumers());
         factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
                 clients.deadLetters(),
@@ -278,6 +284,7 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<NewTopic> declared,
             TopicSettings topics,
             HandlerTimeout timeout,
+            ConsumerDecorators decorators,
             ListenerSettings settings,
             ObjectProvider<MeterRegistry> registries,
             ObjectProvider<Clock> clock) {
@@ -296,6 +303,7 @@ public final class ListenersAutoConfiguration {
                 settings.topicCheckInterval(),
                 factory::waitingForTopics,
                 timeout,
+                decorators.stalls(),
                 outages,
                 clock.getIfUnique(Clock::systemUTC));
         Gauge.builder(
@@ -314,13 +322,13 @@ public final class ListenersAutoConfiguration {
                 Subscriptions subscriptions,
                 BatchHandler.Context context,
                 HandlerTimeout timeout,
-                RetryQueues retries) {
+                ConsumerDecorators decorators) {
             return new ListenersHealthIndicator(
                     subscriptions,
                     timeout,
                     List.of(subscriptions.outages(), context.outages()),
                     context.otherServers(),
-                    retries);
+                    decorators);
         }
 
         @Bean

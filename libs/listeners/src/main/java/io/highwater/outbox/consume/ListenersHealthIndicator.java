@@ -1,7 +1,6 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.outage.OutageLog;
 import java.util.List;
@@ -12,7 +11,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /// Down while a listener does not run or hangs: the application answers requests, but consumes nothing. `WAITING` while
-/// a server is down, a handler is slow or a partition pauses for its retries, which ends by itself and leaves the
+/// a server is down, a handler is slow, or a partition pauses for its retries or stands still, which leaves the
 /// application's status as it is. Not part of readiness.
 ///
 /// @param outages of what the listeners need
@@ -21,7 +20,7 @@ record ListenersHealthIndicator(
         HandlerTimeout timeout,
         List<OutageLog> outages,
         DependencyOutages otherServers,
-        RetryQueues retries)
+        ConsumerDecorators consumers)
         implements HealthIndicator {
     private static final Status WAITING = new Status("WAITING");
 
@@ -38,7 +37,8 @@ record ListenersHealthIndicator(
                         outages.stream().flatMap(outage -> outage.waitingFor().stream()),
                         otherServers.waitingFor().stream(),
                         timeout.slow().stream(),
-                        retries.waitingFor().stream())
+                        consumers.retries().waitingFor().stream(),
+                        consumers.stalls().waitingFor().stream())
                 .flatMap(Function.identity())
                 .toList();
         return awaited.isEmpty()

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.consume.DecoratingConsumerFactory.Advice;
+import io.highwater.outbox.consume.DecoratingConsumerFactory.Decoration;
 import io.highwater.outbox.consume.internal.adapter.ListenerHooks;
 import io.highwater.outbox.consume.internal.adapter.TypedListenerAdapter;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
@@ -17,8 +17,6 @@ import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.failure.ExceptionWrappingInterceptor;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
-import io.highwater.outbox.consume.internal.position.PositionTracker;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.retry.RetryingRecordListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -71,8 +69,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     private final BatchHandler.Context context;
     private final MeterRegistry meters;
-    private final RetryQueues retries;
-    private final PositionTracker positions;
+    private final ConsumerDecorators decorators;
     private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
     private final Map<MessageListenerContainer, Routes> typed = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -85,16 +82,11 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     /// @param concurrency consumers of each listener
     MessageListenerContainerFactory(
-            BatchHandler.Context context,
-            MeterRegistry meters,
-            RetryQueues retries,
-            PositionTracker positions,
-            int concurrency) {
+            BatchHandler.Context context, MeterRegistry meters, ConsumerDecorators decorators, int concurrency) {
 
         this.context = context;
         this.meters = meters;
-        this.retries = retries;
-        this.positions = positions;
+        this.decorators = decorators;
         this.concurrency = concurrency;
     }
 
@@ -218,26 +210,30 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var made = new AtomicReference<@Nullable ConcurrentMessageListenerContainer<?, ?>>();
         var container = new ConcurrentMessageListenerContainer<byte[], byte[]>(
                 new DecoratingConsumerFactory(
-                        consumers, retries, positions, () -> adviceFor(Objects.requireNonNull(made.get()), endpoint)),
+                        consumers,
+                        decorators,
+                        () -> Objects.requireNonNull(made.get()),
+                        () -> decorationOf(Objects.requireNonNull(made.get()), endpoint)),
                 super.createContainerInstance(endpoint).getContainerProperties());
         made.set(container);
         return container;
     }
 
-    private Advice adviceFor(ConcurrentMessageListenerContainer<?, ?> container, KafkaListenerEndpoint endpoint) {
+    private Decoration decorationOf(
+            ConcurrentMessageListenerContainer<?, ?> container, KafkaListenerEndpoint endpoint) {
         if (typed.containsKey(container)) {
-            return Advice.POSITIONS_AND_RETRIES;
+            return Decoration.POSITIONS_AND_RETRIES;
         }
         if (!(endpoint instanceof MethodKafkaListenerEndpoint)
                 || container.getGroupId() == null
                 || container.getContainerProperties().getKafkaAwareTransactionManager() != null) {
-            return Advice.NONE;
+            return Decoration.NONE;
         }
         return container.getCommonErrorHandler() instanceof RetainingErrorHandler errors
                         && !errors.seeksAfterHandling()
                         && RetryingRecordListener.isActiveIn(container)
-                ? Advice.POSITIONS_AND_RETRIES
-                : Advice.POSITIONS;
+                ? Decoration.POSITIONS_AND_RETRIES
+                : Decoration.POSITIONS;
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
@@ -321,7 +317,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setObservationEnabled(false); // Each message is observed, not each batch.
         properties.setKafkaConsumerProperties(consumerOverridesOf(properties));
         IdleOffsetCommitter.commitFor(container, listener);
-        listener.lag().register(container, retries, meters);
+        listener.lag().register(container, decorators.retries(), meters);
         typed.put(container, listener.batches().routes());
         if (container.isAutoStartup()) {
             container.setAutoStartup(false);

@@ -2,14 +2,19 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.failure.RetryPolicies;
+import io.highwater.outbox.schema.SetupException;
+import java.util.HashSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -17,22 +22,49 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /// Names the retry settings of single listeners that would have no effect.
 record RetryOverridesCheck(RetryPolicies policies, Environment environment) {
     private static final Logger LOG = LoggerFactory.getLogger(RetryOverridesCheck.class);
-    private static final String PREFIX = "highwater.listener.overrides";
+    private static final ConfigurationPropertyName PREFIX =
+            ConfigurationPropertyName.of("highwater.listener.overrides");
 
     /// Refuses an unknown setting. An unknown listener is only a warning, because it may be switched off, or be
     /// registered later.
     void run(Stream<MessageListenerContainer> containers) {
-        Binder.get(environment)
-                .bind(
-                        PREFIX,
-                        Bindable.mapOf(String.class, RetrySettings.class),
-                        new NoUnboundElementsBindHandler(BindHandler.DEFAULT));
+        refuseUnknownSettings();
         var unused = new TreeSet<>(policies.overrides().keySet());
         containers
                 .filter(this::followsPolicies)
                 .forEach(container -> policies.overrideOf(container).ifPresent(unused::remove));
         unused.forEach(name -> LOG.warn(
                 "{}.{} is not used: no listener with the library's error handler has this id or group.", PREFIX, name));
+    }
+
+    /// Spring Boot's own check takes a variable with `MAX_DELAY` for unknown, although it binds it.
+    private void refuseUnknownSettings() {
+        var bound = new HashSet<String>();
+        Binder.get(environment)
+                .bind(PREFIX, Bindable.mapOf(String.class, RetrySettings.class), new AbstractBindHandler() {
+                    @Override
+                    public Object onSuccess(
+                            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+                        bound.add(lettersOf(name));
+                        return result;
+                    }
+                });
+        for (var source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource names) {
+                for (var name : names.filter(PREFIX::isAncestorOf)) {
+                    if (!bound.contains(lettersOf(name))) {
+                        throw new SetupException(
+                                name
+                                        + " is no setting: a listener can have attempts, backoff, not-retryable-exceptions and outage-exceptions. Write a name with dots as [a.b], and in a variable without its punctuation.");
+                    }
+                }
+            }
+        }
+    }
+
+    /// Also without the index of a list, whose elements another source may have replaced.
+    private static String lettersOf(ConfigurationPropertyName name) {
+        return name.toString().replaceAll("[^a-z]", "");
     }
 
     private boolean followsPolicies(MessageListenerContainer container) {

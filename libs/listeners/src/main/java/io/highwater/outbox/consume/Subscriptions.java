@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume;
 
+import io.highwater.outbox.consume.internal.position.StallMonitor;
 import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.outage.OutageLog;
@@ -16,13 +17,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Runs the listeners of a service: waits for the broker in the background, creates the topics, listens, and sees to
 /// it that it stays so. The service itself is up meanwhile.
 public final class Subscriptions implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);
+    private static final int PERIODS_PER_STALL_CHECK = 3;
 
     /// The broker has just answered when the consumers start. On a busy machine they need a while to connect.
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(30);
@@ -31,6 +37,7 @@ public final class Subscriptions implements SmartLifecycle {
     private final Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers;
     private final Duration topicCheckInterval;
     private final HandlerTimeout timeout;
+    private final StallMonitor stalls;
     private final OutageLog outages;
     private final Clock clock;
     private volatile ListenerMonitor listeners;
@@ -46,12 +53,14 @@ public final class Subscriptions implements SmartLifecycle {
             Duration topicCheckInterval,
             Supplier<List<ConcurrentMessageListenerContainer<byte[], byte[]>>> containers,
             HandlerTimeout timeout,
+            StallMonitor stalls,
             OutageLog outages,
             Clock clock) {
         this.topics = topics;
         this.topicCheckInterval = topicCheckInterval;
         this.containers = containers;
         this.timeout = timeout;
+        this.stalls = stalls;
         this.outages = outages;
         this.clock = clock;
         this.listeners = new ListenerMonitor(List.of(), clock);
@@ -62,7 +71,7 @@ public final class Subscriptions implements SmartLifecycle {
                 String.valueOf(container.getGroupId()), container::isInExpectedState, () -> restart(container));
     }
 
-    private static void restart(ConcurrentMessageListenerContainer<byte[], byte[]> container) {
+    private static void restart(MessageListenerContainer container) {
         container.stop(); // gives its partitions back before the next one asks for them
         container.start();
     }
@@ -114,6 +123,8 @@ public final class Subscriptions implements SmartLifecycle {
             watch(members, needed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            stalls.reset();
         }
     }
 
@@ -121,12 +132,17 @@ public final class Subscriptions implements SmartLifecycle {
             throws InterruptedException {
         var connectedBy = clock.instant().plus(TIME_TO_CONNECT);
         var sinceTopicCheck = Duration.ZERO;
-        while (true) {
+        for (long period = 1; ; period++) {
             Thread.sleep(WATCH_PERIOD);
             startStopped();
             noteListening(members);
             if (listeningSince != null || clock.instant().isAfter(connectedBy)) {
                 watchConnections(members);
+            }
+            if (outages.waitingFor().isPresent()) {
+                stalls.reset();
+            } else if (period % PERIODS_PER_STALL_CHECK == 0) {
+                stalls.check().forEach(this::restartStalled);
             }
             sinceTopicCheck = sinceTopicCheck.plus(WATCH_PERIOD);
             if (sinceTopicCheck.compareTo(topicCheckInterval) >= 0
@@ -170,6 +186,18 @@ public final class Subscriptions implements SmartLifecycle {
             outages.up();
         } else if (connections.getCount() > 0) {
             outages.down("no connection");
+        }
+    }
+
+    private synchronized void restartStalled(MessageListenerContainer container) {
+        try {
+            if (starter != null && container.isRunning()) {
+                restart(container);
+            }
+        } catch (RuntimeException e) {
+            LOG.error("the listener {} cannot start again", container.getGroupId(), e);
+            container.stopAbnormally(
+                    () -> {}); // It would otherwise call itself running, and the monitor would leave it.
         }
     }
 

@@ -20,8 +20,6 @@ import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
-import io.highwater.outbox.consume.internal.position.PositionTracker;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.transaction.TransactionGuard;
@@ -121,10 +119,7 @@ class BatchesIT {
     private PlatformTransactionManager transactions;
 
     @Autowired
-    private RetryQueues retries;
-
-    @Autowired
-    private PositionTracker positions;
+    private ConsumerDecorators decorators;
 
     private final String topic = "batches-" + UUID.randomUUID();
     private final Deque<ConcurrentMessageListenerContainer<byte[], byte[]>> members = new ArrayDeque<>();
@@ -587,7 +582,7 @@ class BatchesIT {
                 surroundings.logKeys(),
                 surroundings.maxBatchTime(),
                 surroundings.retryPolicies());
-        var factory = new MessageListenerContainerFactory(limited, meters, retries, positions, 1);
+        var factory = new MessageListenerContainerFactory(limited, meters, decorators, 1);
         factory.setConsumerFactory(clients.consumers());
         factory.setCommonErrorHandler(DeliveryFailures.errorHandler(clients.deadLetters(), 1, surroundings.outages()));
         var member = factory.createContainer(new NoteReceiver(topic, topic, Note.class, _ -> handler.run()));
@@ -596,9 +591,15 @@ class BatchesIT {
     }
 
     private Health health() {
-        var subscriptions =
-                new Subscriptions(() -> null, PATIENCE, List::of, timeout, surroundings.outages(), Clock.systemUTC());
-        return new ListenersHealthIndicator(subscriptions, timeout, List.of(), surroundings.otherServers(), retries)
+        var subscriptions = new Subscriptions(
+                () -> null,
+                PATIENCE,
+                List::of,
+                timeout,
+                decorators.stalls(),
+                surroundings.outages(),
+                Clock.systemUTC());
+        return new ListenersHealthIndicator(subscriptions, timeout, List.of(), surroundings.otherServers(), decorators)
                 .health();
     }
 

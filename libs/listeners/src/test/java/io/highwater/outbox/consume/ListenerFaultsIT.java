@@ -12,8 +12,6 @@ import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
-import io.highwater.outbox.consume.internal.position.PositionTracker;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
@@ -136,10 +134,7 @@ class ListenerFaultsIT {
     private BatchHandler.Context context;
 
     @Autowired
-    private RetryQueues retries;
-
-    @Autowired
-    private PositionTracker positions;
+    private ConsumerDecorators decorators;
 
     @Autowired
     private MeterRegistry meters;
@@ -438,7 +433,7 @@ class ListenerFaultsIT {
                 context.logKeys(),
                 MAX_BATCH_TIME,
                 context.retryPolicies());
-        var containers = new MessageListenerContainerFactory(shortBatches, meters, retries, positions, 1);
+        var containers = new MessageListenerContainerFactory(shortBatches, meters, decorators, 1);
         containers.setConsumerFactory(consumers);
         var instance = containers.createContainer(
                 group,

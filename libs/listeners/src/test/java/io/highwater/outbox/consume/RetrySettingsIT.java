@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 @Tag("full")
 class RetrySettingsIT extends ConfiguredListenerFixture {
@@ -99,6 +101,29 @@ class RetrySettingsIT extends ConfiguredListenerFixture {
                 .run(_ -> assertThat(log)
                         .contains("overrides.front.desk is not used")
                         .doesNotContain("overrides.desk"));
+    }
+
+    @Test
+    void environmentVariablesCanOverride() {
+        var variables = new SystemEnvironmentPropertySource(
+                "test-systemEnvironment",
+                Map.of(
+                        "HIGHWATER_LISTENER_OVERRIDES_DESK_BACKOFF_MAX_DELAY",
+                        "7s",
+                        "HIGHWATER_LISTENER_OVERRIDES_DESK_OUTAGE_EXCEPTIONS",
+                        "java.io.IOException"));
+
+        application(_ -> {}, "overrides.desk.not-retryable-exceptions[0]=java.lang.Error")
+                .withInitializer(
+                        context -> context.getEnvironment().getPropertySources().addFirst(variables))
+                .run(context -> {
+                    var policy = context.getBean(ListenerSettings.class)
+                            .retryPolicies()
+                            .of(desk(context));
+                    assertThat(policy.delays().max()).hasSeconds(7);
+                    assertThat(policy.outages()).containsExactly(IOException.class);
+                    assertThat(policy.notRetryable()).containsExactly(Error.class);
+                });
     }
 
     private void startAndAwaitDeadLetter(ApplicationContext context) {

@@ -1,8 +1,6 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
-import io.highwater.outbox.consume.internal.position.PositionTracker;
-import io.highwater.outbox.consume.internal.retry.RetryQueues;
 import io.highwater.outbox.consume.internal.topic.DeadLetterTopics;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -45,11 +43,10 @@ public class ListenerConfiguration {
             ConsumerFactory<?, ?> consumers,
             BatchHandler.Context context,
             MeterRegistry meters,
-            RetryQueues retries,
-            PositionTracker positions,
+            ConsumerDecorators decorators,
             @Qualifier("deliveryFailures") CommonErrorHandler deliveryFailures,
             ListenerSettings settings) {
-        var factory = new MessageListenerContainerFactory(context, meters, retries, positions, settings.concurrency());
+        var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
         // Spring Boot sets none if the application has a second one that is not primary, and failures would be dropped.
         factory.setCommonErrorHandler(deliveryFailures);
         configurer.configure(

@@ -91,7 +91,7 @@ public final class KafkaClients implements AutoCloseable {
         return adminOf(consumers.getConfigurationProperties());
     }
 
-    private static Map<String, Object> adminOf(Map<String, Object> consumer) {
+    public static Map<String, Object> adminOf(Map<String, Object> consumer) {
         var settings = new HashMap<>(consumer);
         settings.remove(ConsumerConfig.CLIENT_ID_CONFIG);
         settings.keySet()

@@ -187,7 +187,7 @@ public final class TopicProvisioner {
     }
 
     /// Settings of an admin client that gives up early enough to say what it waits for.
-    static Map<String, Object> impatient(Map<String, Object> settings) {
+    public static Map<String, Object> impatient(Map<String, Object> settings) {
         var copy = new HashMap<>(settings);
         copy.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 5_000);
         copy.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 5_000);

@@ -1,0 +1,8 @@
+package io.highwater.outbox.consume;
+
+import io.highwater.outbox.consume.internal.position.PositionTracker;
+import io.highwater.outbox.consume.internal.position.StallMonitor;
+import io.highwater.outbox.consume.internal.retry.RetryQueues;
+
+/// What the consumers of an application are decorated with, from the innermost to the outermost.
+record ConsumerDecorators(PositionTracker positions, StallMonitor stalls, RetryQueues retries) {}
