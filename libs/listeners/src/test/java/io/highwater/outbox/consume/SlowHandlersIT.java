@@ -2,6 +2,7 @@ package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.kafka.listener.CommonErrorHandler;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
+import org.springframework.util.backoff.FixedBackOff;
 
 @Tag("full")
 class SlowHandlersIT extends ConfiguredListenerFixture {
@@ -88,6 +92,47 @@ class SlowHandlersIT extends ConfiguredListenerFixture {
                 });
 
         assertThat(handled).containsExactly("ann", "ben", "cem");
+    }
+
+    @Test
+    void springsErrorHandlerCountsTheAttemptsOfASlowFailure() {
+        send(0, "bad", "ann");
+
+        application(key -> assertThat(key).isNotEqualTo("bad"), "max-batch-time=0")
+                .run(context -> {
+                    desk(context)
+                            .setCommonErrorHandler(new DefaultErrorHandler(
+                                    (_, _) -> handled.add("recovered"), new FixedBackOff(0, 2)));
+                    desk(context).start();
+                    awaitThat(() -> handled.containsAll(List.of("ann", "recovered")));
+                });
+    }
+
+    /// After quick messages, the filter gets a whole poll at once.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void aStopLosesNothingToAFilterOfRepetitions(int quickOnes) {
+        send(0, Collections.nCopies(quickOnes, "quick").toArray(String[]::new));
+        send(0, "ann", "ben", "cem");
+        var seen = ConcurrentHashMap.<Long>newKeySet();
+        RecordFilterStrategy<Object, Object> filter = record -> !seen.add(record.offset());
+        var end = new Semaphore(quickOnes);
+
+        application(_ -> end.acquireUninterruptibly())
+                .withBean(RecordFilterStrategy.class, () -> filter)
+                .run(context -> {
+                    desk(context).start();
+                    awaitThat(end::hasQueuedThreads);
+                    var stopped = new AtomicBoolean();
+                    desk(context).stop(() -> stopped.set(true));
+                    end.release(100);
+                    awaitThat(stopped::get);
+                });
+
+        assertThat(handled).hasSameSizeAs(seen).contains("ann");
+        if (quickOnes == 0) {
+            assertThat(handled).containsExactly("ann");
+        }
     }
 
     @Test

@@ -30,6 +30,7 @@ class StalledPartitionsIT extends ListenerFixture {
     @Autowired
     private LostRecordsReporter losses;
 
+    private final AtomicLong nowNs = new AtomicLong();
     private StallMonitor stalls;
 
     @AutoClose("stop")
@@ -52,13 +53,17 @@ class StalledPartitionsIT extends ListenerFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"classic, 20", "consumer, 2"})
-    void anOffsetOfAnEarlierTopicIsReplaced(String protocol, long offset) throws Exception {
+    @CsvSource({"classic, 20, true", "consumer, 2, false"})
+    void anOffsetOfAnEarlierTopicIsReplaced(String protocol, long offset, boolean hasKafkaTransactions)
+            throws Exception {
         send(0, "ann", "ben", "cem");
         admin.alterConsumerGroupOffsets(name, Map.of(first, new OffsetAndMetadata(offset, Optional.of(7), "")))
                 .all()
                 .get();
         member.getContainerProperties().getKafkaConsumerProperties().put("group.protocol", protocol);
+        if (hasKafkaTransactions) {
+            member.getContainerProperties().setKafkaAwareTransactionManager(kafkaTransactions());
+        }
         member.start();
 
         awaitThat(() -> {
@@ -77,7 +82,43 @@ class StalledPartitionsIT extends ListenerFixture {
     void aPartitionThatIsNotReadIsNamedUnlessItIsPaused() throws Exception {
         send(0, "ann");
         var client = new MockConsumer<byte[], byte[]>("none");
-        var nowNs = new AtomicLong();
+        var consumer = monitor(client);
+
+        for (var handler = 0; handler < 3; handler++) {
+            passAMinute();
+            assertThat(afterPoll(consumer)).as("the time went to handlers").isEmpty();
+        }
+        client.schedulePollTask(this::passAMinute);
+        assertThat(afterPoll(consumer))
+                .singleElement()
+                .asString()
+                .contains(first.toString(), "at offset 0", "ends at 1");
+        consumer.pause(List.of(first));
+        assertThat(afterPoll(consumer)).isEmpty();
+    }
+
+    /// The broker plays a deposed leader, which the admin client still asks.
+    @Test
+    void aConsumerThatReachesANewerLeaderIsNotReset() throws Exception {
+        var client = new MockConsumer<byte[], byte[]>("none");
+        var consumer = monitor(client);
+        var offset = new OffsetAndMetadata(5, Optional.of(7), "");
+        client.updateEndOffsets(Map.of(first, 5L));
+        consumer.seek(first, 5);
+        consumer.commitSync(Map.of(first, offset));
+        awaitThat(() -> {
+            client.schedulePollTask(this::passAMinute);
+            consumer.poll(Duration.ZERO);
+            return !stalls.check().isEmpty();
+        });
+
+        consumer.close();
+
+        assertThat(losses.recent()).noneMatch(loss -> loss.contains(name));
+    }
+
+    /// On the test's clock, at the beginning of both partitions.
+    private Consumer<byte[], byte[]> monitor(Consumer<byte[], byte[]> client) {
         stalls = new StallMonitor(losses, nowNs::get);
         var consumer = stalls.addTo(
                 client,
@@ -87,19 +128,11 @@ class StalledPartitionsIT extends ListenerFixture {
                 Duration.ZERO);
         consumer.assign(List.of(first, new TopicPartition(name, 1)));
         consumer.assignment().forEach(partition -> consumer.seek(partition, 0));
-        Runnable aMinutePasses = () -> nowNs.addAndGet(Duration.ofMinutes(1).toNanos());
+        return consumer;
+    }
 
-        for (var handler = 0; handler < 3; handler++) {
-            aMinutePasses.run();
-            assertThat(afterPoll(consumer)).as("the time went to handlers").isEmpty();
-        }
-        client.schedulePollTask(aMinutePasses);
-        assertThat(afterPoll(consumer))
-                .singleElement()
-                .asString()
-                .contains(first.toString(), "at offset 0", "ends at 1");
-        consumer.pause(List.of(first));
-        assertThat(afterPoll(consumer)).isEmpty();
+    private void passAMinute() {
+        nowNs.addAndGet(Duration.ofMinutes(1).toNanos());
     }
 
     private List<String> afterPoll(Consumer<?, ?> consumer) throws InterruptedException {

@@ -240,10 +240,11 @@ class ListenerFormsIT {
         application(FilterOfRepetitions.class).run(context -> awaitEffects(List.of("ann", "bob")));
     }
 
+    /// Takes lists, so that its filter gets even the first poll at once.
     abstract static class Filtered extends Form {
         @KafkaListener(topics = TOPIC, filter = "filter")
-        void on(Visit visit) {
-            write(visit.patient());
+        void on(List<Visit> visits) {
+            visits.forEach(visit -> write(visit.patient()));
         }
     }
 

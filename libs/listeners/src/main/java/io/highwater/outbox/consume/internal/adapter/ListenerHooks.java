@@ -166,6 +166,14 @@ public final class ListenerHooks {
                         .matches();
     }
 
+    boolean hasFilter() {
+        return filter != null;
+    }
+
+    boolean filterHasSeen(ConsumerRecord<?, ?> record) {
+        return filter != null && filter.hasSeen(record);
+    }
+
     Optional<Interception> interception() {
         return interception.obtain();
     }

@@ -39,6 +39,11 @@ record MethodInvoker(
     }
 
     @Override
+    public boolean mayDefer(ConsumerRecord<?, ?> record) {
+        return !listener.hooks().filterHasSeen(record);
+    }
+
+    @Override
     public void intercept(
             List<ConsumerRecord<byte[], byte[]>> records, Consumer<List<ConsumerRecord<byte[], byte[]>>> handling) {
         var hooks = listener.hooks();

@@ -70,6 +70,10 @@ final class RecordFilter {
                 .toList();
     }
 
+    boolean hasSeen(ConsumerRecord<?, ?> fetched) {
+        return passes.containsKey(fetched);
+    }
+
     /// Whether they pass, by position. Those that it cannot judge are missing.
     private Map<String, Boolean> ask(List<ConsumerRecord<byte[], byte[]>> records) {
         var verdicts = new HashMap<String, Boolean>();

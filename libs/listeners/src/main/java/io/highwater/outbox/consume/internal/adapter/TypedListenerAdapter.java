@@ -5,6 +5,7 @@ import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.HandlerConsumer;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         implements BatchAcknowledgingConsumerAwareMessageListener<byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListenerAdapter.class);
 
+    /// From here on, a shared transaction saves little.
+    private static final Duration SLOW_CALL = Duration.ofMillis(20);
+
     private final ListenerDeclaration declaration;
     private final BatchListener batches;
     private final ListenerHooks hooks;
@@ -45,6 +49,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
     private final boolean takesLists;
     private final boolean hasEffectsOutsideTransaction;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private volatile boolean lastCallWasQuick;
 
     /// @param adapter what the endpoint has set up after [#prepare]
     public TypedListenerAdapter(
@@ -111,10 +116,14 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
+    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs. A filter
+    /// sees all records
+    /// of a transaction in advance, and they must then be finished however slow the handler is.
     boolean sharesTransactions() {
         return takesLists
-                || (!hasEffectsOutsideTransaction && hooks.interception().isEmpty());
+                || (!hasEffectsOutsideTransaction
+                        && hooks.interception().isEmpty()
+                        && (lastCallWasQuick || !hooks.hasFilter()));
     }
 
     /// @param deliveries     one, unless the method takes lists
@@ -127,6 +136,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         var records = new ArrayList<ConsumerRecord<Object, Object>>();
         deliveries.forEach(delivery -> records.add(signature.format().apply(delivery.record(), delivery.payload())));
         var invocation = new Invocation(signature, deliveries, earlierFailure);
+        var startNs = System.nanoTime();
         if (!takesLists) {
             ((MessageListener<Object, Object>) delegate).onMessage(records.getFirst(), invocation, consumer);
         } else if (((BatchMessageListener<?, ?>) delegate).wantsPollResult()) {
@@ -136,6 +146,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
             ((BatchMessageListener<Object, Object>) delegate).onMessage(records, invocation, consumer);
         }
         invocation.end();
+        lastCallWasQuick = System.nanoTime() - startNs < SLOW_CALL.toNanos();
         if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
             LOG.warn(
                     "The typed listener {} has returned without acknowledge(), which counts as success. To get a message again, throw or call nack().",

@@ -70,7 +70,7 @@ public final class BatchHandler {
             List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker, BatchLimit limit) {
         var rest = records;
         while (rest.size() > 1 && invoker.sharesTransactions() && rest.stream().noneMatch(results::containsKey)) {
-            if (!limit.allowsTransaction(false)) {
+            if (!limit.allowsTransaction(false) && rest.stream().allMatch(invoker::mayDefer)) {
                 return rest;
             }
             try {
@@ -106,7 +106,9 @@ public final class BatchHandler {
                 results.remove(record, Result.PENDING); // Those that wait may share a transaction later.
                 continue;
             }
-            if (!limit.allowsTransaction(!defects.isEmpty())) {
+            if (!limit.allowsTransaction(!defects.isEmpty())
+                    && records.subList(records.indexOf(record), records.size()).stream()
+                            .allMatch(invoker::mayDefer)) {
                 break;
             }
             try {

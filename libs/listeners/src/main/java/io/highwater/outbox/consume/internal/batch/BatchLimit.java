@@ -14,25 +14,22 @@ import org.springframework.kafka.listener.ContainerProperties;
 public final class BatchLimit {
     /// When the rest of a poll can be handed back to the consumer. Otherwise it is handled in further transactions.
     public enum Deferral {
-        /// The offsets do not pass the consumer's queue, as when they are sent to a Kafka transaction.
+        /// A Kafka transaction commits past the consumer's queue, and an interceptor of the container takes all records
+        /// that it has seen for handled.
         NEVER,
-        /// The container's interceptor would see the records twice, and might discard them as duplicates.
+        /// The application's error handler decides about the records behind a failed one, and forgets its attempts
+        /// whenever the listener returns.
         AT_STOP,
-        /// The application's error handler decides what becomes of the records behind a failed one.
-        WITHOUT_FAILURES,
         ALWAYS;
 
         static Deferral of(AbstractMessageListenerContainer<?, ?> container) {
-            if (hasTransactionManager(container.getContainerProperties())) {
+            if (hasTransactionManager(container.getContainerProperties()) || container.getBatchInterceptor() != null) {
                 return NEVER;
-            }
-            if (container.getBatchInterceptor() != null) {
-                return AT_STOP;
             }
             return container.getCommonErrorHandler() instanceof RetainingErrorHandler errors
                             && !errors.seeksAfterHandling()
                     ? ALWAYS
-                    : WITHOUT_FAILURES;
+                    : AT_STOP;
         }
 
         @SuppressWarnings("removal") // The container still uses it.
@@ -64,7 +61,6 @@ public final class BatchLimit {
         return switch (deferral) {
             case NEVER -> true;
             case AT_STOP -> hasFailures || !isStopping.getAsBoolean();
-            case WITHOUT_FAILURES -> hasFailures || !isReached(batchStartNs.getAsLong());
             case ALWAYS -> !isReached(batchStartNs.getAsLong());
         };
     }

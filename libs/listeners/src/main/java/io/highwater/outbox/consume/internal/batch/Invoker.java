@@ -23,6 +23,11 @@ public interface Invoker {
         return true;
     }
 
+    /// False if a filter has seen the record, and might discard it as a duplicate when it is read again.
+    default boolean mayDefer(ConsumerRecord<?, ?> record) {
+        return true;
+    }
+
     /// Runs around the transaction.
     ///
     /// @param handling takes the records that are to be handled, perhaps with another content

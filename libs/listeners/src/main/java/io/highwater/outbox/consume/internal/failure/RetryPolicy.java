@@ -60,9 +60,7 @@ public record RetryPolicy(
 
     /// A typed listener has applied the lists already, after it has asked the servers.
     boolean isOutageOfAnyKind(@Nullable Throwable thrown) {
-        return Causes.failureOf(thrown).isPresent()
-                ? Causes.isOutage(thrown)
-                : isOutage(thrown) || (isRetryable(thrown) && Causes.isOutage(thrown));
+        return Causes.isOutage(thrown) || (Causes.failureOf(thrown).isEmpty() && isOutage(thrown));
     }
 
     /// The outermost listed exception decides, by the nearest of its listed superclasses.

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -15,6 +17,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,23 +30,30 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(MonitoredConsumer.class);
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(2);
 
+    /// A busy consumer spends much of its time in shorter calls, such as commits.
+    private static final Duration SLOW_CALL = Duration.ofSeconds(1);
+
     private final LongSupplier nowNs;
     private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
     private final Map<TopicPartition, Integer> leaderEpochs = new ConcurrentHashMap<>();
-    private final Map<TopicPartition, OffsetAndMetadata> lastCommit = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Reset> resets = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, OffsetAndMetadata> lastCommit = new HashMap<>();
     private volatile boolean closed;
-    private long sampledNs;
+    private @Nullable Thread owner;
+    private long nextSampleNs;
 
     /// Rebalance listeners make calls inside of a poll.
     private int openCalls;
 
-    private long countedUntilNs;
+    private long callStartNs;
     private long waitedNs;
+
+    private record Reset(long offset, Runnable onCommitted) {}
 
     MonitoredConsumer(Consumer<byte[], byte[]> consumer, LongSupplier nowNs) {
         super(consumer);
         this.nowNs = nowNs;
-        this.sampledNs = nowNs.getAsLong();
+        this.nextSampleNs = nowNs.getAsLong() + SAMPLE_PERIOD.toNanos();
     }
 
     /// The recent positions of the partitions that are not paused. They may be [#UNKNOWN].
@@ -56,13 +66,13 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         return leaderEpochs.getOrDefault(partition, -1);
     }
 
-    Duration waited() {
-        return Duration.ofNanos(countCalls(0));
+    synchronized Duration waited() {
+        return Duration.ofNanos(waitedNs + (openCalls == 0 ? 0 : nowNs.getAsLong() - callStartNs));
     }
 
-    /// Has this offset committed when the consumer stops, whatever its container commits.
-    void commitAtStop(TopicPartition partition, long offset) {
-        lastCommit.put(partition, new OffsetAndMetadata(offset));
+    /// Has this offset committed when the consumer stops, unless it then reaches the partition's leader.
+    void commitAtStop(TopicPartition partition, long offset, Runnable onCommitted) {
+        resets.put(partition, new Reset(offset, onCommitted));
     }
 
     boolean isClosed() {
@@ -71,11 +81,13 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
-        // A poll beside a slow handler does not wait, and has paused everything.
-        if (timeout.isPositive() && nowNs.getAsLong() - sampledNs >= SAMPLE_PERIOD.toNanos()) {
+        owner = Objects.requireNonNullElseGet(owner, Thread::currentThread);
+        // Another thread polls only beside a slow handler, and has paused everything.
+        if (Thread.currentThread().equals(owner) && nowNs.getAsLong() - nextSampleNs >= 0) {
             samplePositions();
         }
-        var records = super.poll(timeout);
+        var records = timed(() -> delegate.poll(timeout), Duration.ZERO);
+        records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));
         noteEpochs(records.nextOffsets());
         return records;
     }
@@ -95,51 +107,74 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         return commit;
     }
 
-    /// Only a member can change the offsets of a group that is not empty.
     @Override
     public void unsubscribe() {
-        lastCommit.keySet().retainAll(delegate.assignment());
-        try {
-            if (!lastCommit.isEmpty()) {
-                delegate.commitSync(Map.copyOf(lastCommit), ResetPolicy.LOOK_UP_TIMEOUT);
-            }
-        } catch (KafkaException e) {
-            LOG.warn(
-                    "could not reset the offsets of {}, their next owner will try again: {}",
-                    lastCommit.keySet(),
-                    LogText.of(e));
-        }
+        commitResets();
         super.unsubscribe();
     }
 
     @Override
     protected void beforeClose() {
+        commitResets(); // A container with Kafka transactions does not unsubscribe.
         closed = true;
+    }
+
+    /// Only a member can change the offsets of a group that is not empty.
+    private void commitResets() {
+        resets.forEach((partition, reset) -> {
+            try {
+                if (delegate.assignment().contains(partition) && !reachesLeader(partition)) {
+                    lastCommit.put(partition, new OffsetAndMetadata(reset.offset()));
+                    delegate.commitSync(Map.copyOf(lastCommit), ResetPolicy.LOOK_UP_TIMEOUT);
+                    reset.onCommitted().run();
+                }
+            } catch (KafkaException e) {
+                LOG.warn(
+                        "could not reset the offset of {}, its next owner will try again: {}",
+                        partition,
+                        LogText.of(e));
+            }
+        });
+        resets.clear();
+    }
+
+    /// If it does, its epoch is right, and the monitor has asked a deposed leader.
+    private boolean reachesLeader(TopicPartition partition) {
+        try {
+            return !delegate.endOffsets(Set.of(partition), ResetPolicy.LOOK_UP_TIMEOUT)
+                    .isEmpty();
+        } catch (TimeoutException e) {
+            return false;
+        }
     }
 
     @Override
     protected <T> T call(Supplier<T> forwarded) {
-        countCalls(1);
+        return timed(forwarded, SLOW_CALL);
+    }
+
+    private <T> T timed(Supplier<T> call, Duration countsFrom) {
+        synchronized (this) {
+            if (openCalls++ == 0) {
+                callStartNs = nowNs.getAsLong();
+            }
+        }
         try {
-            return forwarded.get();
+            return call.get();
         } finally {
-            countCalls(-1);
+            synchronized (this) {
+                var tookNs = nowNs.getAsLong() - callStartNs;
+                if (--openCalls == 0 && tookNs >= countsFrom.toNanos()) {
+                    waitedNs += tookNs;
+                }
+            }
         }
     }
 
-    /// Returns the nanoseconds for which any call has been open.
-    private synchronized long countCalls(int change) {
-        var untilNs = nowNs.getAsLong();
-        if (openCalls > 0) {
-            waitedNs += untilNs - countedUntilNs;
-        }
-        countedUntilNs = untilNs;
-        openCalls += change;
-        return waitedNs;
-    }
-
+    /// Under the consumer protocol, asking for an unknown position can block despite the zero timeout. So this gives up
+    /// after a slow call, and takes at most a fifth of the time.
     private void samplePositions() {
-        sampledNs = nowNs.getAsLong();
+        var startNs = nowNs.getAsLong();
         var partitions = new HashSet<>(delegate.assignment());
         partitions.removeAll(delegate.paused());
         positions.keySet().retainAll(partitions);
@@ -148,8 +183,12 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
                 positions.put(partition, delegate.position(partition, Duration.ZERO));
             } catch (TimeoutException | IllegalStateException e) { // It is being looked up, or was just revoked.
                 positions.put(partition, UNKNOWN);
+                if (nowNs.getAsLong() - startNs >= SLOW_CALL.toNanos()) {
+                    break;
+                }
             }
         }
+        nextSampleNs = startNs + Math.max(SAMPLE_PERIOD.toNanos(), 5 * (nowNs.getAsLong() - startNs));
     }
 
     private void noteEpochs(Map<TopicPartition, OffsetAndMetadata> offsets) {

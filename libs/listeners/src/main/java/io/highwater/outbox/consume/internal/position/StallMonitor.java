@@ -119,8 +119,10 @@ public final class StallMonitor {
                 }
             }
         }
-        if (ends.containsValue(LogEnd.NO_LEADER)) {
-            disconnect(access); // An admin client remembers the leaders, also one that is gone.
+        if (ends.containsValue(LogEnd.NO_LEADER)
+                || readers.stream()
+                        .anyMatch(member -> member.detector().stalls().findAny().isPresent())) {
+            disconnect(access); // An admin client remembers the leaders, also one that is gone or deposed.
         }
     }
 
@@ -146,7 +148,8 @@ public final class StallMonitor {
         return ends;
     }
 
-    /// The group has read nothing of a new topic, so it starts at the beginning whatever its `auto.offset.reset`.
+    /// Without a commit that belongs to the new topic, the group starts at its beginning, whatever
+    /// `auto.offset.reset` is.
     private boolean resetIfTopicIsNew(Member member, TopicPartition partition, LogEnd end, Admin admin)
             throws ExecutionException, InterruptedException {
         if (end.equals(LogEnd.NO_LEADER)) {
@@ -157,26 +160,26 @@ public final class StallMonitor {
                 .partitionsToOffsetAndMetadata()
                 .get()
                 .get(partition));
-        var epoch = Math.max(
-                member.consumer().leaderEpoch(partition),
-                committed.flatMap(OffsetAndMetadata::leaderEpoch).orElse(-1));
-        if (!end.lacksEpoch(epoch)) {
+        var committedEpoch = committed.flatMap(OffsetAndMetadata::leaderEpoch);
+        if (!end.lacksEpoch(Math.max(member.consumer().leaderEpoch(partition), committedEpoch.orElse(-1)))) {
             return false;
         }
-        var start = admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
-                .partitionResult(partition)
-                .get()
-                .offset();
-        member.consumer().commitAtStop(partition, start);
+        long position = committed.map(OffsetAndMetadata::offset).orElse(0L);
+        if (committedEpoch.filter(epoch -> !end.lacksEpoch(epoch)).isPresent()) {
+            member.consumer().commitAtStop(partition, position, () -> {});
+        } else {
+            var start = admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
+                    .partitionResult(partition)
+                    .get()
+                    .offset();
+            var loss = new Loss(
+                    Loss.Cause.TRUNCATED, position, new OffsetReset(new GroupPartition(group, partition), start, 0));
+            member.consumer().commitAtStop(partition, start, () -> losses.report(loss));
+        }
         LOG.warn(
-                "the group {} has an offset of an earlier topic in {}; restarting its listener at offset {}",
+                "the group {} has the leader epoch of an earlier topic in {}; restarting its listener",
                 group,
-                partition,
-                start);
-        losses.report(new Loss(
-                Loss.Cause.TRUNCATED,
-                committed.map(OffsetAndMetadata::offset).orElse(0L),
-                new OffsetReset(new GroupPartition(group, partition), start, 0)));
+                partition);
         return true;
     }
 
