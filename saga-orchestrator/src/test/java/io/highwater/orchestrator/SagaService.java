@@ -65,6 +65,7 @@ final class SagaService implements AutoCloseable {
                         "--spring.datasource.url=" + TestDatabase.jdbcUrl(database),
                         "--highwater.bootstrap-servers=" + bootstrapServers,
                         "--highwater.saga.scan-interval=1h",
+                        "--highwater.listener.max-batch-time=1h",
                         "--highwater.saga.order.deadline=10m",
                         "--highwater.saga.order.undecided.first=10s",
                         "--highwater.saga.order.undecided.attempts=2",

@@ -75,8 +75,9 @@ public final class BatchLimit {
         return !isReached(handlersStartNs);
     }
 
+    /// A poll that has to be finished despite a stop is finished soonest in large transactions.
     private boolean isReached(long startNs) {
-        return isStopping.getAsBoolean()
+        return (deferral != Deferral.NEVER && isStopping.getAsBoolean())
                 || Duration.ofNanos(nowNs.getAsLong() - startNs).compareTo(maxTime) >= 0;
     }
 }
