@@ -10,8 +10,6 @@ public interface PreparesBatches {
     /// Runs in the batch's transaction, before the first handler. Not called for a single message. When it throws, each
     /// message gets a transaction of its own.
     ///
-    /// @param messages in their order. If the handlers are slow or the listener stops, the transaction
-    /// ends before the
-    ///                 last of them, and the rest is prepared again with a later one.
+    /// @param messages in their order. If the batch ends early, by time or at a stop, its rest is prepared again.
     void prepare(List<Object> messages);
 }

@@ -53,9 +53,10 @@ record RetryOverridesCheck(RetryPolicies policies, Environment environment) {
             if (source instanceof IterableConfigurationPropertySource names) {
                 for (var name : names.filter(PREFIX::isAncestorOf)) {
                     if (!bound.contains(lettersOf(name))) {
-                        throw new SetupException(
-                                name
-                                        + " is no setting: a listener can have attempts, backoff, not-retryable-exceptions and outage-exceptions. Write a name with dots as [a.b], and in a variable without its punctuation.");
+                        throw new SetupException(name
+                                + " is no setting: a listener can have attempts, backoff,"
+                                + " not-retryable-exceptions and outage-exceptions. Write a name with dots as [a.b],"
+                                + " and in a variable without its punctuation.");
                     }
                 }
             }

@@ -196,8 +196,8 @@ public final class Subscriptions implements SmartLifecycle {
             }
         } catch (RuntimeException e) {
             LOG.error("the listener {} cannot start again", container.getGroupId(), e);
-            container.stopAbnormally(
-                    () -> {}); // It would otherwise call itself running, and the monitor would leave it.
+            // The container would otherwise call itself running, and the monitor would leave it.
+            container.stopAbnormally(() -> {});
         }
     }
 

@@ -116,9 +116,8 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs. A filter
-    /// sees all records
-    /// of a transaction in advance, and they must then be finished however slow the handler is.
+    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
+    /// A filter sees all records of a transaction in advance, which must then be finished however slow they are.
     boolean sharesTransactions() {
         return takesLists
                 || (!hasEffectsOutsideTransaction

@@ -2,6 +2,7 @@ package io.highwater.outbox.consume.internal.client;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,12 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
     }
 
     protected void beforeClose() {}
+
+    protected final Set<TopicPartition> unpaused() {
+        var partitions = new HashSet<>(delegate.assignment());
+        partitions.removeAll(delegate.paused());
+        return partitions;
+    }
 
     private void run(Runnable forwarded) {
         call(() -> {

@@ -11,7 +11,9 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /// @param overrides by the id or the group of a listener
 public record RetryPolicies(RetryPolicy defaults, Map<String, RetryPolicy> overrides) {
     public RetryPolicy of(MessageListenerContainer container) {
-        return overrideOf(container).map(overrides::get).orElse(defaults);
+        return overrides.isEmpty()
+                ? defaults
+                : overrideOf(container).map(overrides::get).orElse(defaults);
     }
 
     /// The key of the override that applies. The name of an environment variable has lost its case and punctuation.

@@ -4,7 +4,6 @@ import io.highwater.outbox.LogText;
 import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -175,8 +174,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     /// after a slow call, and takes at most a fifth of the time.
     private void samplePositions() {
         var startNs = nowNs.getAsLong();
-        var partitions = new HashSet<>(delegate.assignment());
-        partitions.removeAll(delegate.paused());
+        var partitions = unpaused();
         positions.keySet().retainAll(partitions);
         for (var partition : partitions) {
             try {

@@ -92,8 +92,8 @@ public final class StallMonitor {
         for (var cluster : byAccess.entrySet()) {
             try {
                 check(cluster.getKey(), cluster.getValue(), restarts);
-            } catch (ExecutionException
-                    | KafkaException e) { // The consumers have the same access, and report its errors.
+            } catch (ExecutionException | KafkaException e) {
+                // The consumers have the same access, and report its errors.
                 LOG.debug("could not check the progress of the listeners", e);
                 disconnect(cluster.getKey());
             }
@@ -140,6 +140,7 @@ public final class StallMonitor {
                 var end = answers.partitionResult(partition).get();
                 ends.put(partition, new LogEnd(end.offset(), end.leaderEpoch().orElse(-1)));
             } catch (ExecutionException e) {
+                LOG.debug("could not look up the end of {}", partition, e);
                 if (e.getCause() instanceof RetriableException) {
                     ends.put(partition, LogEnd.NO_LEADER);
                 }

@@ -111,12 +111,6 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
         return records;
     }
 
-    private Set<TopicPartition> unpaused() {
-        var partitions = new HashSet<>(delegate.assignment());
-        partitions.removeAll(delegate.paused());
-        return partitions;
-    }
-
     private ConsumerRecords<byte[], byte[]> next(Set<TopicPartition> wanted, Duration timeout) {
         var queued = retrySlice.take(queue.nowMs(), () -> queue.deliverDue(wanted));
         if (queued.isEmpty()) {
