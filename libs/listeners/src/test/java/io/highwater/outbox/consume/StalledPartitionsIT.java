@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 
 @Tag("full")
@@ -64,6 +66,7 @@ class StalledPartitionsIT extends ListenerFixture {
         if (hasKafkaTransactions) {
             member.getContainerProperties().setKafkaAwareTransactionManager(kafkaTransactions());
         }
+        wakeUpAfterTheLastPoll();
         member.start();
 
         awaitThat(() -> {
@@ -99,22 +102,55 @@ class StalledPartitionsIT extends ListenerFixture {
 
     /// The broker plays a deposed leader, which the admin client still asks.
     @Test
-    void aConsumerThatReachesANewerLeaderIsNotReset() throws Exception {
+    void aConsumerThatReachesANewerLeaderIsNotReset() {
         var client = new MockConsumer<byte[], byte[]>("none");
-        var consumer = monitor(client);
-        var offset = new OffsetAndMetadata(5, Optional.of(7), "");
         client.updateEndOffsets(Map.of(first, 5L));
+        var consumer = stallWithANewerEpoch(client);
+
+        consumer.close();
+
+        assertThat(losses.recent()).noneMatch(loss -> loss.contains(name));
+    }
+
+    /// Such a commit may have been stored, and then the next owner finds nothing to report.
+    @Test
+    void theLossIsReportedThoughTheCommitOfTheResetTimesOut() {
+        var client = new MockConsumer<byte[], byte[]>("none") {
+            @Override
+            public synchronized void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+                throw new TimeoutException("no response");
+            }
+        };
+        client.setOffsetsException(new TimeoutException("no leader"));
+        var consumer = stallWithANewerEpoch(client);
+
+        consumer.close();
+
+        assertThat(losses.recent()).anyMatch(loss -> loss.contains(first.toString()));
+    }
+
+    /// A stop wakes the consumer to end its poll. If that poll is just returning, the next blocking call fails instead.
+    private void wakeUpAfterTheLastPoll() {
+        var publisher = member.getApplicationEventPublisher();
+        member.setApplicationEventPublisher(event -> {
+            if (event instanceof ConsumerStoppingEvent stopping) {
+                stopping.getConsumer().wakeup();
+            }
+            publisher.publishEvent(event);
+        });
+    }
+
+    /// Returns when the monitor has asked for a restart.
+    private Consumer<byte[], byte[]> stallWithANewerEpoch(MockConsumer<byte[], byte[]> client) {
+        var consumer = monitor(client);
         consumer.seek(first, 5);
-        consumer.commitSync(Map.of(first, offset));
+        consumer.commitSync(Map.of(first, new OffsetAndMetadata(5, Optional.of(7), "")));
         awaitThat(() -> {
             client.schedulePollTask(this::passAMinute);
             consumer.poll(Duration.ZERO);
             return !stalls.check().isEmpty();
         });
-
-        consumer.close();
-
-        assertThat(losses.recent()).noneMatch(loss -> loss.contains(name));
+        return consumer;
     }
 
     /// On the test's clock, at the beginning of both partitions.

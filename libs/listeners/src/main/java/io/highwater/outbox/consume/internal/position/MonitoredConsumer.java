@@ -16,6 +16,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     private long callStartNs;
     private long waitedNs;
 
-    private record Reset(long offset, Runnable onCommitted) {}
+    private record Reset(long offset, Runnable beforeCommit) {}
 
     MonitoredConsumer(Consumer<byte[], byte[]> consumer, LongSupplier nowNs) {
         super(consumer);
@@ -70,8 +71,11 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     }
 
     /// Has this offset committed when the consumer stops, unless it then reaches the partition's leader.
-    void commitAtStop(TopicPartition partition, long offset, Runnable onCommitted) {
-        resets.put(partition, new Reset(offset, onCommitted));
+    ///
+    /// @param beforeCommit does not wait for the outcome, because a commit that times out may still have
+    /// been stored
+    void commitAtStop(TopicPartition partition, long offset, Runnable beforeCommit) {
+        resets.put(partition, new Reset(offset, beforeCommit));
     }
 
     boolean isClosed() {
@@ -123,9 +127,9 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         resets.forEach((partition, reset) -> {
             try {
                 if (delegate.assignment().contains(partition) && !reachesLeader(partition)) {
+                    reset.beforeCommit().run();
                     lastCommit.put(partition, new OffsetAndMetadata(reset.offset()));
-                    delegate.commitSync(Map.copyOf(lastCommit), ResetPolicy.LOOK_UP_TIMEOUT);
-                    reset.onCommitted().run();
+                    retryOnWakeup(() -> delegate.commitSync(Map.copyOf(lastCommit), ResetPolicy.LOOK_UP_TIMEOUT));
                 }
             } catch (KafkaException e) {
                 LOG.warn(
@@ -140,10 +144,19 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     /// If it does, its epoch is right, and the monitor has asked a deposed leader.
     private boolean reachesLeader(TopicPartition partition) {
         try {
-            return !delegate.endOffsets(Set.of(partition), ResetPolicy.LOOK_UP_TIMEOUT)
-                    .isEmpty();
+            retryOnWakeup(() -> delegate.endOffsets(Set.of(partition), ResetPolicy.LOOK_UP_TIMEOUT));
+            return true;
         } catch (TimeoutException e) {
             return false;
+        }
+    }
+
+    /// The wakeup of a stop is meant for the poll. If that poll was just returning, it aborts a later call instead.
+    private static void retryOnWakeup(Runnable call) {
+        try {
+            call.run();
+        } catch (WakeupException e) {
+            call.run();
         }
     }
 
