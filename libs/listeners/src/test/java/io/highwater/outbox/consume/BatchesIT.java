@@ -13,6 +13,7 @@ import io.highwater.outbox.Envelope;
 import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.BatchLimit;
+import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.batch.TransactionalHandler;
@@ -540,6 +541,28 @@ class BatchesIT {
         });
     }
 
+    @Test
+    void aStopFinishesWhatAFilterHasSeenInOneTransaction() {
+        var transactionIds = new ArrayList<String>();
+        var filtered = new Invoker() {
+            @Override
+            public void invoke(Delivery delivery) {
+                transactionIds.add(jdbc.sql("SELECT pg_current_xact_id()::text")
+                        .query(String.class)
+                        .single());
+            }
+
+            @Override
+            public boolean mayDefer(ConsumerRecord<?, ?> record) {
+                return record.offset() >= 3;
+            }
+        };
+
+        everyDelivery(BatchLimit.Deferral.ALWAYS, true).accept(fetch(5), filtered);
+
+        assertThat(transactionIds).hasSize(3).containsOnly(transactionIds.getFirst());
+    }
+
     /// An outage that one handler can pretend.
     private static RuntimeException diskFull() {
         return new DataAccessResourceFailureException("insert", new SQLException("no space left", "53100"));
@@ -547,14 +570,19 @@ class BatchesIT {
 
     /// Without the inbox, which would hide a second call.
     private BiConsumer<List<ConsumerRecord<byte[], byte[]>>, Invoker> everyDelivery() {
+        return everyDelivery(BatchLimit.Deferral.NEVER, false);
+    }
+
+    private BiConsumer<List<ConsumerRecord<byte[], byte[]>>, Invoker> everyDelivery(
+            BatchLimit.Deferral deferral, boolean isStopping) {
         var batches = new BatchHandler(new TransactionalHandler(
                 topic,
                 (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
                 surroundings,
                 new RetryPolicy(4),
                 _ -> {}));
-        return (records, invoker) -> batches.handle(
-                records, invoker, new BatchLimit(PATIENCE, BatchLimit.Deferral.NEVER, () -> false, nowNs::get));
+        return (records, invoker) ->
+                batches.handle(records, invoker, new BatchLimit(PATIENCE, deferral, () -> isStopping, nowNs::get));
     }
 
     /// Each with a key of its own.

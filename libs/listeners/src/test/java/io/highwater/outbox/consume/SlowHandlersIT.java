@@ -8,12 +8,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -133,6 +136,40 @@ class SlowHandlersIT extends ConfiguredListenerFixture {
         if (quickOnes == 0) {
             assertThat(handled).containsExactly("ann");
         }
+    }
+
+    /// Records that a filter has seen cannot be deferred, so their failures would hold up the other partitions.
+    @Test
+    void afterASlowFailureAFilterSeesNoRecordInAdvance(@Autowired JdbcClient jdbc) {
+        send(0, "quick", "quick", "bad");
+        var seen = new AtomicInteger();
+        var seenAtEachCall = new CopyOnWriteArrayList<Integer>();
+        RecordFilterStrategy<Object, Object> filter = _ -> {
+            seen.incrementAndGet();
+            return false;
+        };
+
+        application(
+                        key -> {
+                            seenAtEachCall.add(seen.get());
+                            if (key.startsWith("bad")) {
+                                jdbc.sql("SELECT pg_sleep(0.03)").query().listOfRows();
+                                throw new IllegalStateException("timed out");
+                            }
+                        },
+                        "attempts=1")
+                .withBean(RecordFilterStrategy.class, () -> filter)
+                .run(context -> {
+                    desk(context).start();
+                    awaitThat(() -> committed() == 3);
+                    desk(context).stop();
+                    seenAtEachCall.clear();
+                    send(0, "bad1", "bad2", "bad3");
+                    desk(context).start();
+                    awaitThat(() -> calls.contains("bad3"));
+                });
+
+        assertThat(seenAtEachCall).containsExactly(4, 5, 6);
     }
 
     @Test

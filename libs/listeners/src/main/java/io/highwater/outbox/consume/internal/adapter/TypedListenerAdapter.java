@@ -127,7 +127,6 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
 
     /// @param deliveries     one, unless the method takes lists
     /// @param earlierFailure for the error handler, which is then called in place of the method
-    @SuppressWarnings("unchecked")
     void call(List<Delivery> deliveries, Consumer<Object, Object> consumer, @Nullable Exception earlierFailure) {
         var payload = deliveries.getFirst().payload();
         var signature =
@@ -136,6 +135,22 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         deliveries.forEach(delivery -> records.add(signature.format().apply(delivery.record(), delivery.payload())));
         var invocation = new Invocation(signature, deliveries, earlierFailure);
         var startNs = System.nanoTime();
+        try {
+            callDelegate(records, invocation, consumer);
+            invocation.end();
+        } finally {
+            lastCallWasQuick = System.nanoTime() - startNs < SLOW_CALL.toNanos();
+        }
+        if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "The typed listener {} has returned without acknowledge(), which counts as success. To get a message again, throw or call nack().",
+                    signature.method());
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private void callDelegate(
+            List<ConsumerRecord<Object, Object>> records, Invocation invocation, Consumer<Object, Object> consumer) {
         if (!takesLists) {
             ((MessageListener<Object, Object>) delegate).onMessage(records.getFirst(), invocation, consumer);
         } else if (((BatchMessageListener<?, ?>) delegate).wantsPollResult()) {
@@ -143,13 +158,6 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
                     .onMessage(RecordView.batchOf(records), invocation, consumer);
         } else {
             ((BatchMessageListener<Object, Object>) delegate).onMessage(records, invocation, consumer);
-        }
-        invocation.end();
-        lastCallWasQuick = System.nanoTime() - startNs < SLOW_CALL.toNanos();
-        if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
-            LOG.warn(
-                    "The typed listener {} has returned without acknowledge(), which counts as success. To get a message again, throw or call nack().",
-                    signature.method());
         }
     }
 }

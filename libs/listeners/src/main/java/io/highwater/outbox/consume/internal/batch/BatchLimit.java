@@ -61,23 +61,24 @@ public final class BatchLimit {
         return switch (deferral) {
             case NEVER -> true;
             case AT_STOP -> hasFailures || !isStopping.getAsBoolean();
-            case ALWAYS -> !isReached(batchStartNs.getAsLong());
+            case ALWAYS -> !isStopping.getAsBoolean() && hasTimeLeft(batchStartNs.getAsLong());
         };
     }
 
     /// To be asked before each handler of a transaction. The time before the first does not count, because a database
     /// that is slow to lock needs large batches most.
-    boolean allowsHandler(int index) {
+    ///
+    /// @param mayDefer false if the record must be finished despite a stop, which is quickest in this transaction
+    boolean allowsHandler(int index, boolean mayDefer) {
         if (index == 0) {
             handlersStartNs = nowNs.getAsLong();
             return true;
         }
-        return !isReached(handlersStartNs);
+        var endsForStop = mayDefer && deferral != Deferral.NEVER && isStopping.getAsBoolean();
+        return !endsForStop && hasTimeLeft(handlersStartNs);
     }
 
-    /// A poll that has to be finished despite a stop is finished soonest in large transactions.
-    private boolean isReached(long startNs) {
-        return (deferral != Deferral.NEVER && isStopping.getAsBoolean())
-                || Duration.ofNanos(nowNs.getAsLong() - startNs).compareTo(maxTime) >= 0;
+    private boolean hasTimeLeft(long startNs) {
+        return Duration.ofNanos(nowNs.getAsLong() - startNs).compareTo(maxTime) < 0;
     }
 }

@@ -116,7 +116,11 @@ public record TransactionalHandler(
         }
         var unhandled = new ArrayDeque<>(deliveries);
         BatchWriter.together(() -> {
-            for (var index = 0; !unhandled.isEmpty() && limit.allowsHandler(index); index++) {
+            for (var index = 0; !unhandled.isEmpty(); index++) {
+                var next = unhandled.element();
+                if (!limit.allowsHandler(index, invoker.mayDefer(next.record()))) {
+                    break;
+                }
                 callHandler(unhandled.remove(), invoker);
             }
         });
