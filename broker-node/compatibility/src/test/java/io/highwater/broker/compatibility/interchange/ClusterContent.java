@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,6 +34,9 @@ final class ClusterContent {
 
     /// One group of each protocol, named after it.
     private static final List<String> GROUPS = List.of("classic", "consumer");
+
+    /// Of a static member that has left and will return (KIP-848).
+    private static final int AWAY_EPOCH = -2;
 
     private static final ConfigResource BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final ClientQuotaEntity CLIENT = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "app"));
@@ -124,7 +128,29 @@ final class ClusterContent {
     }
 
     /// What a group has not read yet; it commits its offsets.
-    private List<String> read(String group, String protocol) {
+    private List<String> read(String group, String protocol) throws ExecutionException, InterruptedException {
+        var values = readOnce(group, protocol);
+        // The client does not repeat its request to leave, which is lost if the coordinator moves, as after a start.
+        for (int attempt = 1; protocol.equals("consumer") && !isStaticMemberAway(group); attempt++) {
+            assertThat(attempt).as("attempts to leave the group").isLessThan(3);
+            try (var admin = admin()) {
+                admin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions())
+                        .all()
+                        .get();
+            }
+            values.addAll(readOnce(group, protocol));
+        }
+        return values;
+    }
+
+    private boolean isStaticMemberAway(String group) throws ExecutionException, InterruptedException {
+        try (var admin = admin()) {
+            return admin.describeConsumerGroups(List.of(group)).all().get().get(group).members().stream()
+                    .anyMatch(member -> member.memberEpoch().orElseThrow() == AWAY_EPOCH);
+        }
+    }
+
+    private List<String> readOnce(String group, String protocol) {
         var settings = new HashMap<String, Object>(Map.ofEntries(
                 Map.entry("bootstrap.servers", address),
                 Map.entry("group.id", group),
