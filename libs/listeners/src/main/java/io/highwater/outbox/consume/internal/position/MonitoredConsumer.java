@@ -72,8 +72,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     /// Has this offset committed when the consumer stops, unless it then reaches the partition's leader.
     ///
-    /// @param beforeCommit does not wait for the outcome, because a commit that times out may still have
-    /// been stored
+    /// @param beforeCommit runs first, because a commit that times out may still have been stored
     void commitAtStop(TopicPartition partition, long offset, Runnable beforeCommit) {
         resets.put(partition, new Reset(offset, beforeCommit));
     }
