@@ -3,12 +3,14 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.position.ResetPolicy;
 import io.highwater.outbox.consume.internal.position.StallMonitor;
+import io.highwater.outbox.consume.internal.retry.KeyHandler;
 import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -23,11 +25,13 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /// Gives the consumers of any factory a retry queue, and a watch on their positions.
 ///
 /// @param decoration what their container needs, asked at each start
+/// @param keyHandler present if they handle several keys at once, asked at each start
 record DecoratingConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
         ConsumerDecorators decorators,
         Supplier<MessageListenerContainer> container,
-        Supplier<Decoration> decoration)
+        Supplier<Decoration> decoration,
+        Supplier<Optional<KeyHandler>> keyHandler)
         implements ConsumerFactory<byte[], byte[]> {
     enum Decoration {
         /// For a container that commits in ways which the decorators do not see.
@@ -43,6 +47,7 @@ record DecoratingConsumerFactory(
             @Nullable String clientIdSuffix,
             @Nullable Properties properties) {
         var wanted = decoration.get();
+        var keys = keyHandler.get();
         var overrides = new Properties();
         if (properties != null) {
             overrides.putAll(properties);
@@ -71,14 +76,13 @@ record DecoratingConsumerFactory(
                             Duration.ofMillis(
                                     Long.parseLong(setting(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, overrides))));
         }
-        return wanted == Decoration.POSITIONS
-                ? watched
-                : decorators
-                        .retries()
-                        .addTo(
-                                watched,
-                                group,
-                                Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides)));
+        if (wanted == Decoration.POSITIONS) {
+            return watched;
+        }
+        var maxPollRecords = Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides));
+        return keys.isPresent()
+                ? decorators.retries().addTo(watched, group, maxPollRecords, keys.get())
+                : decorators.retries().addTo(watched, group, maxPollRecords);
     }
 
     private StallMonitor.Access accessOf(Properties overrides) {

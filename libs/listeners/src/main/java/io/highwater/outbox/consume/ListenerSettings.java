@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /// Settings of typed listeners.
@@ -19,11 +21,13 @@ import org.springframework.util.unit.DataSize;
 /// @param backoff              The waits between the attempts.
 /// @param notRetryableExceptions Exceptions that make a message a dead letter without a retry.
 /// @param outageExceptions     Exceptions that mean that a server is down. The listener waits until it is back.
-/// @param overrides            Attempts, backoff and exceptions of single listeners, by their id or group.
+/// @param overrides            Attempts, backoff, exceptions and concurrent keys of single listeners, by id or group.
 /// @param maxBatchTime         Time after which a batch calls no further handler, and is committed.
-/// @param retryBuffer          Heap of each consumer for failed records and the later ones of their keys. When it is
+/// @param retryBuffer          Heap of each consumer for records that wait for a retry or for a worker. When it is
 ///                             full, the partitions that fill it pause.
 /// @param concurrency          Consumers of each listener. They share its partitions.
+/// @param concurrentKeys       Keys that each consumer handles at once, each with a thread and a database connection.
+///                             With 1, it handles all records in order on its own thread.
 /// @param handlerTimeout       How long one handler may take before it is aborted. At least a second.
 ///                             By default there is no limit, and a warning after five minutes.
 /// @param waitForOtherServers  Whether a message waits while another server of its handler is down, such as a second
@@ -43,10 +47,11 @@ record ListenerSettings(
         @DefaultValue @NestedConfigurationProperty BackOffSettings backoff,
         @DefaultValue List<Class<? extends Throwable>> notRetryableExceptions,
         @DefaultValue List<Class<? extends Throwable>> outageExceptions,
-        @DefaultValue Map<String, RetrySettings> overrides,
+        @DefaultValue Map<String, OverrideSettings> overrides,
         @DefaultValue("1s") Duration maxBatchTime,
         @DefaultValue("8MB") DataSize retryBuffer,
         @DefaultValue("1") int concurrency,
+        @DefaultValue("1") int concurrentKeys,
         @Nullable Duration handlerTimeout,
         @DefaultValue("true") boolean waitForOtherServers,
         @DefaultValue List<String> logFields,
@@ -60,6 +65,10 @@ record ListenerSettings(
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");
         }
+        Assert.isTrue(concurrentKeys >= 1, "highwater.listener.concurrent-keys must be at least 1");
+        overrides.forEach((name, own) -> Assert.isTrue(
+                own.concurrentKeys() == null || own.concurrentKeys() >= 1,
+                "highwater.listener.overrides.%s.concurrent-keys must be at least 1".formatted(name)));
         if (retryBuffer.toBytes() < 1) {
             throw new IllegalArgumentException("highwater.listener.retry-buffer must be at least 1B");
         }
@@ -72,9 +81,17 @@ record ListenerSettings(
         logFields = List.copyOf(logFields);
     }
 
+    int concurrentKeysOf(MessageListenerContainer container) {
+        return RetryPolicies.overrideOf(container, overrides.keySet())
+                .map(overrides::get)
+                .map(OverrideSettings::concurrentKeys)
+                .orElse(concurrentKeys);
+    }
+
     /// @throws SetupException that names an invalid setting
     RetryPolicies retryPolicies() {
-        var application = new RetrySettings(attempts, backoff, notRetryableExceptions, outageExceptions);
+        var application =
+                new OverrideSettings(attempts, backoff, notRetryableExceptions, outageExceptions, concurrentKeys);
         try {
             var defaults = application.toPolicy("highwater.listener", application);
             var policies = new HashMap<String, RetryPolicy>();

@@ -36,6 +36,7 @@ import io.micrometer.core.instrument.Metrics;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -51,6 +52,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
@@ -227,6 +230,7 @@ public final class ListenersAutoConfiguration {
             ObjectProvider<MeterRegistry> registries) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
         var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
+        factory.setConcurrentKeys(settings::concurrentKeysOf);
         factory.setConsumerFactory(clients.consumers());
         factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
                 clients.deadLetters(),
@@ -259,6 +263,8 @@ public final class ListenersAutoConfiguration {
             TypedListenerDetector detector,
             ListenerSettings settings,
             ContainerBeans shared,
+            DataSource dataSource,
+            ObjectProvider<DataSourcePoolMetadataProvider> pools,
             Environment environment) {
         return new StartCheck(() -> {
             detector.checkOthers();
@@ -267,10 +273,15 @@ public final class ListenersAutoConfiguration {
             }
             new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
-            new RetryOverridesCheck(context.retryPolicies(), environment)
+            new OverridesCheck(context.retryPolicies(), environment)
                     .run(Stream.concat(
                             factory.typedContainers().keySet().stream(),
                             registries.stream().flatMap(registry -> registry.getListenerContainers().stream())));
+            var pool = new CompositeDataSourcePoolMetadataProvider(
+                            pools.orderedStream().toList())
+                    .getDataSourcePoolMetadata(dataSource);
+            new ConcurrentKeysCheck(settings, factory, Optional.ofNullable(pool))
+                    .run(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
             if (!factory.typedContainers().isEmpty() && schema.mode() != SchemaSettings.Mode.NONE) {
                 context.transactions().checkManager();
             }

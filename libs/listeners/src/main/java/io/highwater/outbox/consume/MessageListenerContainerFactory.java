@@ -8,6 +8,8 @@ import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.BatchListener;
 import io.highwater.outbox.consume.internal.batch.ConsumerLagMetrics;
 import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
+import io.highwater.outbox.consume.internal.batch.Invoker;
+import io.highwater.outbox.consume.internal.batch.KeyListener;
 import io.highwater.outbox.consume.internal.batch.Routes;
 import io.highwater.outbox.consume.internal.batch.TransactionalHandler;
 import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
@@ -17,6 +19,7 @@ import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.failure.ExceptionWrappingInterceptor;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import io.highwater.outbox.consume.internal.retry.KeyHandler;
 import io.highwater.outbox.consume.internal.retry.RetryingRecordListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -29,9 +32,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -65,14 +71,14 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     /// that the cluster has to write and to copy.
     private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
 
-    private static final PreparesBatches UNPREPARED = messages -> {};
-
     private final BatchHandler.Context context;
     private final MeterRegistry meters;
     private final ConsumerDecorators decorators;
     private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
     private final Map<MessageListenerContainer, Routes> typed = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Map<MessageListenerContainer, KeyListener> concurrent = new ConcurrentHashMap<>();
+    private ToIntFunction<MessageListenerContainer> concurrentKeys = container -> 1;
     private @Nullable ConfigurableApplicationContext application;
     // The superclass has no getters for these.
     private @Nullable RecordFilterStrategy<?, ?> filter;
@@ -112,6 +118,20 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     public void setCommonErrorHandler(CommonErrorHandler errorHandler) {
         super.setCommonErrorHandler(errorHandler);
         this.errorHandler = errorHandler;
+    }
+
+    /// @param concurrentKeys how many keys each consumer of a typed container handles at once
+    void setConcurrentKeys(ToIntFunction<MessageListenerContainer> concurrentKeys) {
+        this.concurrentKeys = concurrentKeys;
+    }
+
+    /// Empty for a container that handles one key at a time.
+    ///
+    /// @throws SetupException if the application has given the container something that rules out several
+    Optional<KeyHandler> keyHandlerOf(MessageListenerContainer container) {
+        var listener = Optional.ofNullable(concurrent.get(container));
+        listener.ifPresent(KeyListener::checkContainer);
+        return listener.map(KeyHandler.class::cast);
     }
 
     /// Whether a bean is its error handler or its transaction manager.
@@ -173,12 +193,13 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var listener = listener(container, groupOf(endpoint), routes, preparationOf(endpoint.getBean()));
         var adapter = Objects.requireNonNull(container.getContainerProperties().getMessageListener());
         var hooks = new ListenerHooks(declaration, routes, container, hookContext());
-        container.setupMessageListener(new TypedListenerAdapter(adapter, declaration, listener, hooks));
+        var typedAdapter = new TypedListenerAdapter(adapter, declaration, listener, hooks);
+        container.setupMessageListener(typedAdapter);
         container.setConcurrency(Objects.requireNonNullElse(endpoint.getConcurrency(), concurrency));
         commitPeriodically(container);
         super.customizeContainer(container, endpoint);
         check.checkContainer(container, AckMode.TIME);
-        return register(container, listener);
+        return register(container, listener, typedAdapter::invokerFor);
     }
 
     private ListenerHooks.Context hookContext() {
@@ -213,7 +234,8 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         consumers,
                         decorators,
                         () -> Objects.requireNonNull(made.get()),
-                        () -> decorationOf(Objects.requireNonNull(made.get()), endpoint)),
+                        () -> decorationOf(Objects.requireNonNull(made.get()), endpoint),
+                        () -> keyHandlerOf(Objects.requireNonNull(made.get()))),
                 super.createContainerInstance(endpoint).getContainerProperties());
         made.set(container);
         return container;
@@ -247,7 +269,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
             String group, Set<String> topics, Routes routes, BiConsumer<Object, Envelope> handler) {
-        return createContainer(group, topics, routes, handler, UNPREPARED);
+        return createContainer(group, topics, routes, handler, Optional.empty());
     }
 
     private ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
@@ -255,41 +277,40 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             Set<String> topics,
             Routes routes,
             BiConsumer<Object, Envelope> handler,
-            PreparesBatches preparation) {
+            Optional<PreparesBatches> preparation) {
         var container = createContainer(topics.toArray(String[]::new));
         container.setBeanName(group);
         container.getContainerProperties().setGroupId(group);
         var listener = listener(container, group, routes, preparation);
+        Invoker invoker = delivery -> handler.accept(delivery.payload(), delivery.envelope());
         container.setupMessageListener(new BatchConsumerAwareMessageListener<byte[], byte[]>() {
             @Override
             public void onMessage(List<ConsumerRecord<byte[], byte[]>> records, @Nullable Consumer<?, ?> consumer) {
-                listener.onMessages(
-                        records,
-                        Objects.requireNonNull(consumer),
-                        delivery -> handler.accept(delivery.payload(), delivery.envelope()));
+                listener.onMessages(records, Objects.requireNonNull(consumer), invoker);
             }
         });
         container.setConcurrency(concurrency);
         commitPeriodically(container);
-        return register(container, listener);
+        return register(container, listener, consumer -> invoker);
     }
 
     private BatchListener listener(
             ConcurrentMessageListenerContainer<?, ?> container,
             String group,
             Routes routes,
-            PreparesBatches preparation) {
+            Optional<PreparesBatches> preparation) {
         var policy = context.retryPolicies().of(container);
         return new BatchListener(
-                new BatchHandler(new TransactionalHandler(group, routes, context, policy, preparation::prepare)),
+                new BatchHandler(
+                        new TransactionalHandler(group, routes, context, policy, preparation.map(it -> it::prepare))),
                 context,
                 container,
                 new ConsumerLagMetrics(),
                 recordCount -> batchObserver.accept(recordCount));
     }
 
-    private static PreparesBatches preparationOf(@Nullable Object listener) {
-        return listener instanceof PreparesBatches prepares ? prepares : UNPREPARED;
+    private static Optional<PreparesBatches> preparationOf(@Nullable Object listener) {
+        return listener instanceof PreparesBatches prepares ? Optional.of(prepares) : Optional.empty();
     }
 
     private String groupOf(KafkaListenerEndpoint endpoint) {
@@ -310,7 +331,9 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     }
 
     private ConcurrentMessageListenerContainer<byte[], byte[]> register(
-            ConcurrentMessageListenerContainer<byte[], byte[]> container, BatchListener listener) {
+            ConcurrentMessageListenerContainer<byte[], byte[]> container,
+            BatchListener listener,
+            Function<Consumer<?, ?>, Invoker> invokers) {
         var properties = container.getContainerProperties();
         properties.setAckMode(AckMode.TIME);
         properties.setAsyncAcks(false);
@@ -319,6 +342,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         IdleOffsetCommitter.commitFor(container, listener);
         listener.lag().register(container, decorators.retries(), meters);
         typed.put(container, listener.batches().routes());
+        var keys = concurrentKeys.applyAsInt(container);
+        if (keys > 1) {
+            concurrent.put(container, new KeyListener(listener, invokers, keys));
+        }
         if (container.isAutoStartup()) {
             container.setAutoStartup(false);
             waiting.add(container);

@@ -580,7 +580,7 @@ class BatchesIT {
                 (_, _) -> Optional.of(new Routes.Route(Note.class, false)),
                 surroundings,
                 new RetryPolicy(4),
-                _ -> {}));
+                Optional.empty()));
         return (records, invoker) ->
                 batches.handle(records, invoker, new BatchLimit(PATIENCE, deferral, () -> isStopping, nowNs::get));
     }

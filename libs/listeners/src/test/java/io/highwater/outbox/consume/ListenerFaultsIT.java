@@ -94,7 +94,10 @@ class ListenerFaultsIT {
         OUTAGE,
         RESTART_IN_OUTAGE,
         REBALANCE_WHILE_RECORDS_WAIT,
-        KILL_WHILE_RECORDS_WAIT
+        KILL_WHILE_RECORDS_WAIT,
+        // With one key at a time, a running record would stop all others.
+        REBALANCE_WHILE_RECORDS_RUN,
+        KILL_WHILE_RECORDS_RUN
     }
 
     /// What the handler does with a message.
@@ -160,8 +163,12 @@ class ListenerFaultsIT {
     /// They fail, without a limit on their attempts, for as long as they are here.
     private final Set<Task> held = ConcurrentHashMap.newKeySet();
 
+    /// Their handlers do not return for as long as they are here.
+    private final Set<Task> running = ConcurrentHashMap.newKeySet();
+
     private final Map<TopicPartition, Long> highestCommits = new ConcurrentHashMap<>();
     private Map<String, String> protocol = CONSUMER;
+    private int concurrentKeys = 1;
     private long recordCount;
     private volatile Runnable beforeHandler = () -> {};
 
@@ -183,7 +190,12 @@ class ListenerFaultsIT {
     }
 
     @AfterEach
-    void stopAll() {
+    void end() {
+        running.clear();
+        stopAll();
+    }
+
+    private void stopAll() {
         instances.forEach(ConcurrentMessageListenerContainer::stop);
         instances.clear();
     }
@@ -191,16 +203,23 @@ class ListenerFaultsIT {
     static Stream<Arguments> seeds() {
         return LongStream.rangeClosed(1, Long.getLong("listener.seeds", 1))
                 .boxed()
-                .flatMap(seed -> Stream.of(Arguments.of(seed, CLASSIC), Arguments.of(seed, CONSUMER)));
+                .flatMap(seed -> Stream.of(CLASSIC, CONSUMER)
+                        .flatMap(protocol ->
+                                Stream.of(Arguments.of(seed, protocol, 1), Arguments.of(seed, protocol, 4))));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void eachMessageTakesEffectOnceInTheOrderOfItsKeyOrIsADeadLetter(long seed, Map<String, String> settings)
+    void eachMessageTakesEffectOnceInTheOrderOfItsKeyOrIsADeadLetter(long seed, Map<String, String> settings, int keys)
             throws Exception {
         protocol = settings;
+        concurrentKeys = keys;
         var random = new Random(seed);
         var disturbances = new ArrayList<>(List.of(Disturbance.values()));
+        if (keys == 1) {
+            disturbances.removeAll(
+                    List.of(Disturbance.REBALANCE_WHILE_RECORDS_RUN, Disturbance.KILL_WHILE_RECORDS_RUN));
+        }
         Collections.shuffle(disturbances, random);
         planTasks(disturbances.size() * TASKS_A_ROUND, random);
 
@@ -283,12 +302,17 @@ class ListenerFaultsIT {
             }
             case REBALANCE_WHILE_RECORDS_WAIT ->
                 whileRecordsWait(round, () -> rebalance(instances.get(random.nextInt(2))));
-            case KILL_WHILE_RECORDS_WAIT ->
-                whileRecordsWait(round, () -> {
-                    instances.forEach(instance -> killed.get(instance).set(true));
-                    stopAll();
-                    startMissing();
+            case KILL_WHILE_RECORDS_WAIT -> whileRecordsWait(round, this::killAndStartAll);
+            case REBALANCE_WHILE_RECORDS_RUN -> {
+                whileRecordsRun(round, () -> {
+                    startInstance();
+                    await().atMost(PATIENCE)
+                            .until(() ->
+                                    !instances.getLast().getAssignedPartitions().isEmpty());
                 });
+                instances.removeLast().stop();
+            }
+            case KILL_WHILE_RECORDS_RUN -> whileRecordsRun(round, this::killAndStartAll);
             case OUTAGE -> {
                 sendAndAwaitAny(round.subList(0, TASKS_A_ROUND / 2));
                 try (var _ = outage(random)) {
@@ -308,6 +332,12 @@ class ListenerFaultsIT {
         }
     }
 
+    private void killAndStartAll() {
+        instances.forEach(instance -> killed.get(instance).set(true));
+        stopAll();
+        startMissing();
+    }
+
     /// The records are there before the instance, so that it polls many at once. A handler stops it.
     private void stopInsideABatch(List<Task> round, Random random) {
         stopAll();
@@ -315,13 +345,15 @@ class ListenerFaultsIT {
         var callsLeft = new AtomicInteger(2 + random.nextInt(10));
         var stopped = new AtomicBoolean();
         beforeHandler = () -> {
-            if (callsLeft.decrementAndGet() == 0) {
-                instances.getFirst().stop(() -> stopped.set(true));
+            synchronized (stopped) {
+                if (callsLeft.decrementAndGet() == 0) {
+                    instances.getFirst().stop(() -> stopped.set(true));
+                }
             }
         };
         startInstance();
         await().atMost(PATIENCE).untilTrue(stopped);
-        assertThat(callsLeft).as("no call follows the stop").hasValue(0);
+        assertThat(callsLeft).as("no worker takes a further record").hasValueBetween(1 - concurrentKeys, 0);
         instances.clear();
     }
 
@@ -334,28 +366,44 @@ class ListenerFaultsIT {
         }
     }
 
-    /// Half of the keys wait, one in each partition. The others must go on, before the disturbance and after it.
+    /// Half of the keys wait, one in each partition.
     private void whileRecordsWait(List<Task> round, Runnable disturbance) {
+        whileUnfinished(held, TASKS_A_ROUND, round, disturbance);
+    }
+
+    /// Each of these records keeps a worker of its first owner, and one of the next that waits for the inbox.
+    private void whileRecordsRun(List<Task> round, Runnable disturbance) {
+        whileUnfinished(running, concurrentKeys - 1, round, disturbance);
+    }
+
+    /// The other keys must go on, before the disturbance and after it.
+    private void whileUnfinished(Set<Task> unfinished, int maxTasks, List<Task> round, Runnable disturbance) {
         var before = round.subList(0, TASKS_A_ROUND / 2);
         var after = round.subList(TASKS_A_ROUND / 2, TASKS_A_ROUND);
         before.stream()
                 .filter(task -> task.kind() == Kind.GOOD && task.key() < KEYS / 2)
-                .forEach(held::add);
+                .limit(maxTasks)
+                .forEach(unfinished::add);
         startMissing();
         send(before);
         awaitOtherKeys(before);
-        await().atMost(PATIENCE)
-                .until(() -> held.stream()
-                        .anyMatch(task -> committedAt(task) >= places.get(task).offset()));
+        await().atMost(PATIENCE).until(() -> unfinished.stream().anyMatch(this::isReached));
 
         disturbance.run();
         send(after);
         awaitOtherKeys(after);
 
-        assertThat(held)
-                .as("waiting records that a commit has passed")
+        assertThat(unfinished)
+                .as("unfinished records that a commit has passed")
                 .noneMatch(task -> committedAt(task) > places.get(task).offset());
-        held.clear();
+        unfinished.clear();
+    }
+
+    /// The commits may stop short of a running record, because earlier ones of its key can share its transaction.
+    private boolean isReached(Task task) {
+        return running.contains(task)
+                ? seen.contains(task)
+                : committedAt(task) >= places.get(task).offset();
     }
 
     private void awaitOtherKeys(List<Task> sent) {
@@ -378,10 +426,13 @@ class ListenerFaultsIT {
         return random.nextBoolean() ? DatabaseOutage.closed(database) : DatabaseOutage.readOnly(database);
     }
 
-    private void handle(Task task) {
+    private void handle(Task task, AtomicBoolean isKilled) {
         beforeHandler.run();
         var first = seen.add(task);
-        if (held.contains(task)) {
+        if (running.contains(task)) {
+            await().atMost(PATIENCE).until(() -> !running.contains(task) || isKilled.get());
+        }
+        if (held.contains(task) || running.contains(task)) {
             throw new NoSuchElementException("not yet");
         }
         jdbc.update("INSERT INTO effect (number) VALUES (?)", task.number());
@@ -435,11 +486,12 @@ class ListenerFaultsIT {
                 context.retryPolicies());
         var containers = new MessageListenerContainerFactory(shortBatches, meters, decorators, 1);
         containers.setConsumerFactory(consumers);
+        containers.setConcurrentKeys(_ -> concurrentKeys);
         var instance = containers.createContainer(
                 group,
                 Set.copyOf(topics),
                 (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
-                (task, _) -> handle((Task) task));
+                (task, _) -> handle((Task) task, isKilled));
         var errors = DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database"));
         errors.setBackOffFunction((_, thrown) -> thrown.getCause() instanceof NoSuchElementException
                 ? new FixedBackOff(200)

@@ -83,6 +83,8 @@ class RetrySettingsIT extends ConfiguredListenerFixture {
                 "overrides.desk.attempts=0",
                 "overrides.desk.atempts=2",
                 "overrides.desk.concurrency=2",
+                "concurrent-keys=0",
+                "overrides.desk.concurrent-keys=-1",
                 "overrides.front.desk.attempts=2",
                 "outage-exceptions=no.such.Type",
                 "max-batch-time=-1s"

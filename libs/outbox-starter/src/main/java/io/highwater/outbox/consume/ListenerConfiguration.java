@@ -47,6 +47,7 @@ public class ListenerConfiguration {
             @Qualifier("deliveryFailures") CommonErrorHandler deliveryFailures,
             ListenerSettings settings) {
         var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
+        factory.setConcurrentKeys(settings::concurrentKeysOf);
         // Spring Boot sets none if the application has a second one that is not primary, and failures would be dropped.
         factory.setCommonErrorHandler(deliveryFailures);
         configurer.configure(

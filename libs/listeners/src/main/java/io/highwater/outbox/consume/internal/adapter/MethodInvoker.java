@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 
-/// Calls a typed listener's methods for the records of one poll.
+/// Calls a typed listener's methods for the records of one poll or key.
 ///
 /// @param consumer as the application's code gets it
 record MethodInvoker(
@@ -41,6 +41,17 @@ record MethodInvoker(
     @Override
     public boolean mayDefer(ConsumerRecord<?, ?> record) {
         return !listener.hooks().filterHasSeen(record);
+    }
+
+    @Override
+    public void withThreadState(Runnable work) {
+        var interception = listener.hooks().interception();
+        interception.ifPresent(it -> it.report(() -> it.interceptor().setupThreadState(consumer)));
+        try {
+            work.run();
+        } finally {
+            interception.ifPresent(it -> it.report(() -> it.interceptor().clearThreadState(consumer)));
+        }
     }
 
     @Override

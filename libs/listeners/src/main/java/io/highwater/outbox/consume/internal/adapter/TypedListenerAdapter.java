@@ -3,6 +3,7 @@ package io.highwater.outbox.consume.internal.adapter;
 import io.highwater.outbox.consume.internal.batch.BatchListener;
 import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.HandlerConsumer;
+import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
 import java.time.Duration;
@@ -34,7 +35,7 @@ import org.springframework.messaging.handler.annotation.support.MessageHandlerMe
 /// The listener of a typed `@KafkaListener`'s container. It takes batches of bytes, and has spring-kafka's adapter of
 /// the endpoint call the methods, inside the transactions of a [BatchListener].
 ///
-/// Thread-safety: any consumer's thread.
+/// Thread-safety: any thread.
 public final class TypedListenerAdapter extends AbstractDelegatingMessageListenerAdapter<Object>
         implements BatchAcknowledgingConsumerAwareMessageListener<byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListenerAdapter.class);
@@ -92,14 +93,12 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
             List<ConsumerRecord<byte[], byte[]>> records,
             @Nullable Acknowledgment acknowledgment,
             @Nullable Consumer<?, ?> consumer) {
-        var forHandlers = new HandlerConsumer(Objects.requireNonNull(consumer));
-        var interception = hooks.interception();
-        interception.ifPresent(it -> it.report(() -> it.interceptor().setupThreadState(forHandlers)));
-        try {
-            batches.onMessages(records, consumer, new MethodInvoker(this, forHandlers, null));
-        } finally {
-            interception.ifPresent(it -> it.report(() -> it.interceptor().clearThreadState(forHandlers)));
-        }
+        batches.onMessages(records, Objects.requireNonNull(consumer), invokerFor(consumer));
+    }
+
+    /// To be called by the thread that calls the methods.
+    public Invoker invokerFor(Consumer<?, ?> consumer) {
+        return new MethodInvoker(this, new HandlerConsumer(consumer), null);
     }
 
     /// Results are awaited. Otherwise the container would pause until each record is acknowledged.

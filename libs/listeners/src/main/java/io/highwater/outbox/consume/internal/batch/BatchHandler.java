@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /// not; only records of the same key wait for it. The failures go to the container's error handler, which has the
 /// rest delivered again.
 ///
-/// Thread-safety: any thread; the records of a partition are handled by one at a time.
+/// Thread-safety: any thread; the records of a key are handled by one at a time.
 public final class BatchHandler {
 
     private final TransactionalHandler transactions;
@@ -61,6 +61,10 @@ public final class BatchHandler {
 
     public Routes routes() {
         return transactions.routes();
+    }
+
+    boolean isPrepared() {
+        return transactions.preparation().isPresent();
     }
 
     /// Returns the records that the limit has left untried.

@@ -1,6 +1,7 @@
 package io.highwater.outbox.consume.internal.batch;
 
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
+import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
 import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
 import java.util.List;
@@ -17,6 +18,12 @@ public record BatchListener(
         ConsumerLagMetrics lag,
         IntConsumer onHandled) {
     public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
+        if (!(consumer instanceof ConcurrentConsumer)) { // Its workers have the records already.
+            invoker.withThreadState(() -> handlePoll(records, consumer, invoker));
+        }
+    }
+
+    private void handlePoll(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
         try {
             if (consumer instanceof RetryingConsumer retrying) {
                 var untried = handle(records, retrying.withoutQueue(), invoker, BatchLimit.Deferral.of(container));
@@ -30,10 +37,8 @@ public record BatchListener(
             }
             goesOn();
         } catch (RecordFailure.Outage e) {
-            if (e instanceof RecordFailure.OutageElsewhere) {
-                context.otherServers().down(batches.group(), e);
-            }
-            lag.pausedBefore(records.subList(records.indexOf(e.getRecord()), records.size()), consumer);
+            waitsFor(e, consumer);
+            lag.measure(records.subList(records.indexOf(e.getRecord()), records.size()), consumer);
             throw e;
         } catch (RecordFailure.Defect e) {
             goesOn();
@@ -56,12 +61,24 @@ public record BatchListener(
     /// The records that waited for the end of an outage may have gone to another instance, with their partitions.
     void onIdle(Consumer<?, ?> consumer) {
         context.otherServers().up();
-        if (lag.isPaused(consumer) && batches.recover()) {
+        if (!lag.isPaused(consumer)) {
+            return;
+        }
+        if (consumer instanceof ConcurrentConsumer concurrent && concurrent.isBusy()) {
+            lag.measure(List.of(), consumer);
+        } else if (batches.recover()) {
             lag.goesOn();
         }
     }
 
-    private void goesOn() {
+    void waitsFor(RecordFailure.Outage outage, Consumer<?, ?> consumer) {
+        if (outage instanceof RecordFailure.OutageElsewhere) {
+            context.otherServers().down(batches.group(), outage);
+        }
+        lag.paused(consumer);
+    }
+
+    void goesOn() {
         context.otherServers().up();
         lag.goesOn();
     }

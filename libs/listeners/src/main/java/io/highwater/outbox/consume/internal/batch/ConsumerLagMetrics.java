@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Gauges `highwater.consumer.lag` (records of a topic that this process has yet to handle, tagged with group and
-/// topic), `highwater.consumer.waiting` (those of them that have failed, or wait behind one that has) and
-/// `highwater.consumer.paused` (1 while it reads nothing because what its handlers need is down).
+/// topic), `highwater.consumer.waiting` (those of them that have failed, or wait behind one that has),
+/// `highwater.consumer.running.keys` (keys that workers have) and `highwater.consumer.paused` (1 while it handles
+/// nothing because what its handlers need is down).
 ///
 /// The client knows its lag as long as it reads. During an outage it does not, so the ends of the logs are asked for.
 ///
-/// Thread-safety: written by the consumer's thread, read by any thread.
+/// Thread-safety: written by the consumer's thread and its workers, read by any thread.
 public final class ConsumerLagMetrics {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -41,14 +42,20 @@ public final class ConsumerLagMetrics {
                             .tags("group", group, "topic", topic)
                             .register(meters);
                 });
+        Gauge.builder("highwater.consumer.running.keys", () -> retries.running(group))
+                .tag("group", group)
+                .register(meters);
         Gauge.builder("highwater.consumer.paused", () -> paused == null ? 0 : 1)
                 .tag("group", group)
                 .register(meters);
     }
 
-    /// @param open records that were read and are not handled
-    void pausedBefore(List<? extends ConsumerRecord<?, ?>> open, Consumer<?, ?> consumer) {
+    void paused(Consumer<?, ?> consumer) {
         paused = consumer;
+    }
+
+    /// @param open records that were read, and are neither handled nor in the retry queue
+    void measure(List<? extends ConsumerRecord<?, ?>> open, Consumer<?, ?> consumer) {
         try {
             var behind = new HashMap<>(consumer.endOffsets(consumer.assignment(), TIMEOUT));
             behind.replaceAll((partition, end) -> end - consumer.position(partition, TIMEOUT));
@@ -72,7 +79,7 @@ public final class ConsumerLagMetrics {
 
     private double behind(String topic, MessageListenerContainer container) {
         var measured = behindInOutage;
-        if (!measured.isEmpty()) {
+        if (paused != null && !measured.isEmpty()) {
             return measured.entrySet().stream()
                     .filter(each -> each.getKey().topic().equals(topic))
                     .mapToLong(Map.Entry::getValue)

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 public final class HandlerConsumer extends NonCommittingConsumer<Object, Object> {
     private final Object lock = GroupKeepAlive.lock();
 
-    /// To be called by the consumer's thread.
+    /// To be called by the thread that calls the handlers.
     @SuppressWarnings("unchecked")
     public HandlerConsumer(Consumer<?, ?> consumer) {
         super((Consumer<Object, Object>) consumer);

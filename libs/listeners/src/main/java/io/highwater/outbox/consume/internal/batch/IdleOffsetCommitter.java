@@ -1,8 +1,10 @@
 package io.highwater.outbox.consume.internal.batch;
 
+import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -16,7 +18,8 @@ import org.springframework.kafka.listener.ContainerProperties;
 
 /// Commits the positions of a consumer that has nothing to do. A container commits the offset after the last record,
 /// and the marker of its transaction lies behind that: every tool would show a lag for ever. Spring's `fixTxOffsets`
-/// would double the commits of a busy consumer, and misses a marker that comes with a later poll.
+/// would double the commits of a busy consumer, and misses a marker that comes with a later poll. The container of a
+/// [ConcurrentConsumer] is also idle while its workers finish what it has read.
 ///
 /// Thread-safety: each consumer's own thread publishes its events.
 public final class IdleOffsetCommitter implements ApplicationEventPublisher {
@@ -48,12 +51,19 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
 
     @Override
     public void publishEvent(Object event) {
-        // A consumer is paused while its container keeps records that have failed.
-        if (event instanceof ListenerContainerIdleEvent idle
-                && !idle.isPaused()
-                && idle.getConsumer().paused().isEmpty()) {
-            commit(idle.getListenerId(), idle.getConsumer(), idle.getIdleTime() / REPEAT_PERIOD.toMillis());
-            batches.onIdle(idle.getConsumer());
+        if (event instanceof ListenerContainerIdleEvent idle) {
+            var consumer = idle.getConsumer();
+            if (consumer instanceof ConcurrentConsumer concurrent) {
+                commit(idle, concurrent.finishedOffsets());
+                batches.onIdle(consumer);
+                if (concurrent.isBusy()) {
+                    return; // Applications take the event for the end of a backlog.
+                }
+            } else if (!idle.isPaused() && consumer.paused().isEmpty()) {
+                // A consumer is paused while its container keeps records that have failed.
+                positionsOf(consumer).ifPresent(positions -> commit(idle, positions));
+                batches.onIdle(consumer);
+            }
         }
         if (application != null) {
             application.publishEvent(event);
@@ -62,19 +72,24 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
 
     private record Commit(Map<TopicPartition, OffsetAndMetadata> positions, long period) {}
 
-    private void commit(String listener, Consumer<?, ?> consumer, long period) {
+    private static Optional<Map<TopicPartition, OffsetAndMetadata>> positionsOf(Consumer<?, ?> consumer) {
         var positions = new HashMap<TopicPartition, OffsetAndMetadata>();
         try {
             for (var partition : consumer.assignment()) {
                 positions.put(partition, new OffsetAndMetadata(consumer.position(partition, Duration.ZERO)));
             }
+            return Optional.of(positions);
         } catch (TimeoutException | IllegalStateException e) {
             // A position is still being looked up, or its partition was just lost. The next event comes soon.
-            return;
+            return Optional.empty();
         }
-        var commit = new Commit(positions, period);
+    }
+
+    private void commit(ListenerContainerIdleEvent idle, Map<TopicPartition, OffsetAndMetadata> positions) {
+        var listener = idle.getListenerId();
+        var commit = new Commit(positions, idle.getIdleTime() / REPEAT_PERIOD.toMillis());
         if (!commit.equals(committed.put(listener, commit))) {
-            consumer.commitAsync(positions, (offsets, failure) -> {
+            idle.getConsumer().commitAsync(positions, (offsets, failure) -> {
                 if (failure != null) {
                     committed.remove(listener);
                 }

@@ -28,6 +28,11 @@ public interface Invoker {
         return true;
     }
 
+    /// Runs around the work of one thread on one poll or key.
+    default void withThreadState(Runnable work) {
+        work.run();
+    }
+
     /// Runs around the transaction.
     ///
     /// @param handling takes the records that are to be handled, perhaps with another content

@@ -30,7 +30,7 @@ public record TransactionalHandler(
         Routes routes,
         BatchHandler.Context context,
         RetryPolicy policy,
-        Consumer<List<Object>> preparation) {
+        Optional<Consumer<List<Object>>> preparation) {
     /// Returns how many of the first records are done, which is at least one.
     ///
     /// @throws RecordFailure that names the first record as it was fetched, whatever an interceptor has made of it
@@ -106,7 +106,8 @@ public record TransactionalHandler(
 
     private Collection<Delivery> callHandlers(List<Delivery> deliveries, Invoker invoker, BatchLimit limit) {
         if (deliveries.size() > 1) {
-            preparation.accept(deliveries.stream().map(Delivery::payload).toList());
+            preparation.ifPresent(
+                    it -> it.accept(deliveries.stream().map(Delivery::payload).toList()));
         }
         var listHandler = invoker.listHandler().filter(any -> !deliveries.isEmpty());
         if (listHandler.isPresent()) {

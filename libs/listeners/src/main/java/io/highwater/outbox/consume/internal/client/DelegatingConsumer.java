@@ -24,6 +24,7 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,15 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
         var partitions = new HashSet<>(delegate.assignment());
         partitions.removeAll(delegate.paused());
         return partitions;
+    }
+
+    /// The wakeup of a stop is meant for the poll. If that poll was just returning, it aborts a later call instead.
+    protected static void retryOnWakeup(Runnable call) {
+        try {
+            call.run();
+        } catch (WakeupException e) {
+            call.run();
+        }
     }
 
     private void run(Runnable forwarded) {

@@ -2,8 +2,10 @@ package io.highwater.outbox.consume.internal.failure;
 
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.outage.Failure;
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -12,6 +14,9 @@ import org.springframework.kafka.listener.ListenerExecutionFailedException;
 
 /// Looks into what a listener has thrown.
 public final class Causes {
+    /// SQLSTATE of a serialization failure and of a deadlock, for code whose exceptions Spring does not translate.
+    private static final Set<String> CONFLICTS = Set.of("40001", "40P01");
+
     private Causes() {}
 
     /// What a handler threw, without what the container has put around it.
@@ -44,7 +49,10 @@ public final class Causes {
 
     /// Whether another transaction was in the way: a deadlock, say.
     static boolean isContention(@Nullable Throwable thrown) {
-        return causes(thrown).anyMatch(ConcurrencyFailureException.class::isInstance);
+        return causes(thrown)
+                .anyMatch(cause -> cause instanceof ConcurrencyFailureException
+                        || (cause instanceof SQLException sql
+                                && CONFLICTS.contains(String.valueOf(sql.getSQLState()))));
     }
 
     static boolean isUndecodable(Throwable thrown) {

@@ -20,7 +20,7 @@ import org.springframework.transaction.CannotCreateTransactionException;
 /// Tracks outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
 /// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
 ///
-/// Thread-safety: [#down] and [#up] by the consumer's own thread; the rest by any.
+/// Thread-safety: [#down] and [#up] by the thread that calls the handler; the rest by any.
 public final class DependencyOutages {
     /// SQLSTATE of a connection that was not made: no server, rejected, too many clients, starting or stopping.
     private static final Set<String> NO_CONNECTION = Set.of("08001", "08004", "53300", "57P03");
@@ -29,7 +29,7 @@ public final class DependencyOutages {
 
     private final boolean areWaitedFor;
 
-    /// For each consumer, because the success of one says nothing about the server that another needs.
+    /// For each consumer or worker, because the success of one says nothing about the server that another needs.
     private final Map<Thread, OutageLog> outages = new ConcurrentHashMap<>();
 
     public DependencyOutages(boolean areWaitedFor) {

@@ -19,6 +19,10 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
         return message.topic() + "-" + message.partition() + "@" + message.offset();
     }
 
+    ConsumerRecord<?, ?> record() {
+        return Objects.requireNonNull(getRecord());
+    }
+
     /// The database or the broker is down. The record waits.
     public static sealed class Outage extends RecordFailure {
         public Outage(ConsumerRecord<?, ?> record, Throwable cause) {
@@ -61,10 +65,6 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
                     Objects.requireNonNull(first.getCause()),
                     defects.subList(1, defects.size()),
                     unfinished);
-        }
-
-        ConsumerRecord<?, ?> record() {
-            return Objects.requireNonNull(getRecord());
         }
 
         /// This one, and the others of its batch.

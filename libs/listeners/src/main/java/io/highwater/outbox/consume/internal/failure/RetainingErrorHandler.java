@@ -29,7 +29,7 @@ import org.springframework.util.backoff.BackOff;
 /// [RetryQueue], while it reads on. After an outage the container retains the batch and pauses, as Spring does it. No
 /// offset is committed beyond a record that is neither handled nor recovered.
 ///
-/// Thread-safety: each consumer's own thread.
+/// Thread-safety: each consumer's own thread, and its workers.
 public final class RetainingErrorHandler extends DefaultErrorHandler {
     /// Short, so that a container can stop while the broker is down.
     private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
@@ -84,6 +84,18 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             return true;
         }
         return super.handleOne(thrown, record, consumer, container);
+    }
+
+    /// For a worker, whose record is in the queue already.
+    public void handleDefect(
+            RecordFailure.Defect defect, RetryingConsumer consumer, MessageListenerContainer container) {
+        POLICY.set(policies.of(container));
+        failedRecords().handle(List.of(defect), consumer.retryQueue(), consumer);
+    }
+
+    /// For a worker, which waits for the end of the outage itself.
+    public void handleOutage(RecordFailure.Outage outage, int attempt) {
+        getRetryListeners().forEach(listener -> listener.failedDelivery(outage.record(), outage, attempt));
     }
 
     @Override

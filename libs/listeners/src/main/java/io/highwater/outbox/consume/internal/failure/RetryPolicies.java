@@ -3,6 +3,7 @@ package io.highwater.outbox.consume.internal.failure;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
@@ -16,11 +17,16 @@ public record RetryPolicies(RetryPolicy defaults, Map<String, RetryPolicy> overr
                 : overrideOf(container).map(overrides::get).orElse(defaults);
     }
 
-    /// The key of the override that applies. The name of an environment variable has lost its case and punctuation.
+    /// The key of the override that applies.
     public Optional<String> overrideOf(MessageListenerContainer container) {
+        return overrideOf(container, overrides.keySet());
+    }
+
+    /// The name of an environment variable has lost its case and punctuation.
+    public static Optional<String> overrideOf(MessageListenerContainer container, Set<String> keys) {
         return Stream.concat(Stream.of(container.getListenerId()), Stream.ofNullable(container.getGroupId()))
                 .flatMap(name -> Stream.of(name, name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "")))
-                .filter(overrides::containsKey)
+                .filter(keys::contains)
                 .findFirst();
     }
 }

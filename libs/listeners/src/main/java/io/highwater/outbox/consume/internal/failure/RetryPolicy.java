@@ -26,7 +26,7 @@ public record RetryPolicy(
         public static final Delays DEFAULT =
                 new Delays(Duration.ofMillis(200), 2, Duration.ofSeconds(5), Duration.ZERO);
 
-        private ExponentialBackOff backOff() {
+        ExponentialBackOff backOff() {
             var backOff = new ExponentialBackOff(initial.toMillis(), multiplier);
             backOff.setMaxInterval(max.toMillis());
             backOff.setJitter(jitter.toMillis());

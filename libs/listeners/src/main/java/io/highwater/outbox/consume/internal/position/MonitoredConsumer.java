@@ -16,7 +16,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,15 +146,6 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
             return true;
         } catch (TimeoutException e) {
             return false;
-        }
-    }
-
-    /// The wakeup of a stop is meant for the poll. If that poll was just returning, it aborts a later call instead.
-    private static void retryOnWakeup(Runnable call) {
-        try {
-            call.run();
-        } catch (WakeupException e) {
-            call.run();
         }
     }
 

@@ -24,10 +24,11 @@ final class PartitionQueue {
     private final NavigableMap<Long, WaitingRecord> byOffset = new TreeMap<>();
     private final Map<RecordKey, NavigableSet<WaitingRecord>> byKey = new HashMap<>();
 
-    /// The first of each key, by the time at which it is due.
+    /// The first of each key that is not running, by the time at which it is due.
     private final NavigableSet<WaitingRecord> heads = new TreeSet<>(
             Comparator.<WaitingRecord>comparingLong(head -> head.dueMs).thenComparingLong(WaitingRecord::offset));
 
+    private final Set<RecordKey> running;
     private List<ConsumerRecord<?, ?>> delivered = List.of();
 
     /// The rest of a batch that has ended early, in order. None of their keys waits.
@@ -36,12 +37,19 @@ final class PartitionQueue {
     private long deferredSinceMs;
     private long bytes;
 
+    /// Whether records also wait for a worker, and not only because of a failure.
+    private boolean hasWorkers;
+
+    /// @param running the keys that workers have, shared with the consumer's other partitions
+    PartitionQueue(Set<RecordKey> running) {
+        this.running = running;
+    }
+
     /// Keeps the records whose key waits, and delivers the others.
     ///
     /// @param fetched not empty
     List<ConsumerRecord<?, ?>> admit(List<? extends ConsumerRecord<?, ?>> fetched, long nowMs) {
-        // After a seek or a rebalance, records come again.
-        List.copyOf(byOffset.tailMap(fetched.getFirst().offset()).values()).forEach(this::remove);
+        removeFrom(fetched.getFirst().offset());
         var free = new ArrayList<ConsumerRecord<?, ?>>();
         for (var record : fetched) {
             if (!byKey.isEmpty() && byKey.containsKey(RecordKey.of(record))) {
@@ -54,19 +62,52 @@ final class PartitionQueue {
         return free;
     }
 
+    /// Keeps all records for the workers.
+    ///
+    /// @param fetched not empty
+    void enqueue(List<? extends ConsumerRecord<?, ?>> fetched, long nowMs) {
+        hasWorkers = true;
+        removeFrom(fetched.getFirst().offset());
+        fetched.forEach(record -> add(record, nowMs));
+    }
+
+    /// After a seek or a rebalance, records come again.
+    private void removeFrom(long offset) {
+        List.copyOf(byOffset.tailMap(offset).values()).forEach(this::remove);
+    }
+
     /// `Long.MAX_VALUE` if none waits.
     long nextDueMs() {
         return heads.isEmpty() ? Long.MAX_VALUE : heads.first().dueMs;
     }
 
-    /// Delivers records of the key that is due first. One that has failed comes alone, or it would fail its batch.
     List<ConsumerRecord<?, ?>> deliverNext(int maxRecords) {
+        delivered = next(maxRecords);
+        return new ArrayList<>(delivered);
+    }
+
+    List<ConsumerRecord<?, ?>> startNext(int maxRecords) {
+        var records = next(maxRecords);
+        running.add(RecordKey.of(heads.removeFirst().record));
+        return records;
+    }
+
+    /// Lets a key that is no longer running have its next turn, after those of the keys that are due already.
+    void requeue(RecordKey key, long nowMs) {
+        headOf(key).ifPresent(head -> postpone(head, Math.max(head.dueMs, nowMs)));
+    }
+
+    Optional<WaitingRecord> headOf(RecordKey key) {
+        return Optional.ofNullable(byKey.get(key)).map(NavigableSet::first);
+    }
+
+    /// Records of the key that is due first. One that has failed comes alone, or it would fail its batch.
+    private List<ConsumerRecord<?, ?>> next(int maxRecords) {
         var head = heads.first();
-        delivered = Objects.requireNonNull(byKey.get(RecordKey.of(head.record))).stream()
+        return Objects.requireNonNull(byKey.get(RecordKey.of(head.record))).stream()
                 .limit(head.failures() > 0 ? 1 : maxRecords)
                 .<ConsumerRecord<?, ?>>map(waiting -> waiting.record)
                 .toList();
-        return new ArrayList<>(delivered);
     }
 
     List<ConsumerRecord<?, ?>> deliverDeferred() {
@@ -137,9 +178,10 @@ final class PartitionQueue {
     }
 
     void remove(WaitingRecord waiting) {
-        byOffset.remove(waiting.offset());
-        bytes -= waiting.bytes;
-        change(waiting, ofKey -> ofKey.remove(waiting));
+        if (byOffset.remove(waiting.offset(), waiting)) { // A worker may outlast a revocation or a seek.
+            bytes -= waiting.bytes;
+            change(waiting, ofKey -> ofKey.remove(waiting));
+        }
     }
 
     /// `Long.MAX_VALUE` if all are finished.
@@ -165,6 +207,16 @@ final class PartitionQueue {
         return byOffset.size();
     }
 
+    /// The records that have failed, or wait behind one that has.
+    int failingCount() {
+        return hasWorkers
+                ? byKey.values().stream()
+                        .filter(ofKey -> ofKey.first().failures() > 0)
+                        .mapToInt(Set::size)
+                        .sum()
+                : size();
+    }
+
     long bytes() {
         return bytes;
     }
@@ -188,7 +240,7 @@ final class PartitionQueue {
         change.accept(ofKey);
         if (ofKey.isEmpty()) {
             byKey.remove(key);
-        } else {
+        } else if (!running.contains(key)) {
             heads.add(ofKey.first());
         }
     }

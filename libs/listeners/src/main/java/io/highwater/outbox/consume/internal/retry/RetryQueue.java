@@ -32,6 +32,9 @@ public final class RetryQueue {
     /// the container may commit that later, even after the partition has come back.
     private final Set<TopicPartition> reordered = new HashSet<>();
 
+    /// The keys that workers have. A key stays here when its partition is revoked, because that may come back at once.
+    private final Set<RecordKey> running = new HashSet<>();
+
     /// @param maxBytes of heap for waiting records, from which on partitions are [#full]
     /// @param nowMs    not negative, and never goes back
     RetryQueue(long maxBytes, int maxPollRecords, LongSupplier nowMs) {
@@ -132,17 +135,57 @@ public final class RetryQueue {
     /// These partitions share the limit. All others count as revoked.
     synchronized void assign(Set<TopicPartition> assignment) {
         partitions.keySet().retainAll(assignment);
-        assignment.forEach(partition -> partitions.computeIfAbsent(partition, unused -> new PartitionQueue()));
+        assignment.forEach(this::queueFor);
     }
 
     /// Keeps the records whose key waits, and delivers the others.
     synchronized List<ConsumerRecord<?, ?>> admit(
             TopicPartition partition, List<? extends ConsumerRecord<?, ?>> fetched) {
-        return fetched.isEmpty()
-                ? List.of()
-                : partitions
-                        .computeIfAbsent(partition, unused -> new PartitionQueue())
-                        .admit(fetched, nowMs());
+        return fetched.isEmpty() ? List.of() : queueFor(partition).admit(fetched, nowMs());
+    }
+
+    /// Keeps all records for the workers of a [ConcurrentConsumer].
+    synchronized void enqueue(TopicPartition partition, List<? extends ConsumerRecord<?, ?>> fetched) {
+        if (!fetched.isEmpty()) {
+            reordered.add(partition);
+            queueFor(partition).enqueue(fetched, nowMs());
+        }
+    }
+
+    /// Gives a worker records of one key, and nobody else any of that key before [#endKey]. None if nothing is due.
+    synchronized List<ConsumerRecord<?, ?>> startKey(Set<TopicPartition> among) {
+        return dueFirst(among).map(queue -> queue.startNext(maxPollRecords)).orElse(List.of());
+    }
+
+    /// A worker has finished this record.
+    public synchronized void completeRecord(ConsumerRecord<?, ?> record) {
+        findSame(record).ifPresent(this::remove);
+    }
+
+    synchronized void postponeKey(RecordKey key, long delayMs) {
+        queueOf(key.partition()).flatMap(queue -> queue.headOf(key)).ifPresent(head -> postpone(head, delayMs));
+    }
+
+    synchronized void endKey(RecordKey key) {
+        running.remove(key);
+        queueOf(key.partition()).ifPresent(queue -> queue.requeue(key, nowMs()));
+    }
+
+    synchronized boolean contains(ConsumerRecord<?, ?> record) {
+        return findSame(record).isPresent();
+    }
+
+    /// Empty if the record was fetched anew, because earlier ones of its key may have come again with it.
+    private Optional<WaitingRecord> findSame(ConsumerRecord<?, ?> record) {
+        return find(record).filter(waiting -> waiting.record.equals(record));
+    }
+
+    synchronized int runningCount() {
+        return running.size();
+    }
+
+    synchronized Set<TopicPartition> runningPartitions() {
+        return running.stream().map(RecordKey::partition).collect(Collectors.toSet());
     }
 
     /// When the next record of these partitions is due; `Long.MAX_VALUE` if none waits.
@@ -152,11 +195,13 @@ public final class RetryQueue {
 
     /// Records of one key; none if nothing is due in these partitions.
     synchronized List<ConsumerRecord<?, ?>> deliverDue(Set<TopicPartition> among) {
+        return dueFirst(among).map(queue -> queue.deliverNext(maxPollRecords)).orElse(List.of());
+    }
+
+    private Optional<PartitionQueue> dueFirst(Set<TopicPartition> among) {
         return queuesOf(among)
                 .min(Comparator.comparingLong(PartitionQueue::nextDueMs))
-                .filter(queue -> queue.nextDueMs() <= nowMs())
-                .map(queue -> queue.deliverNext(maxPollRecords))
-                .orElse(List.of());
+                .filter(queue -> queue.nextDueMs() <= nowMs());
     }
 
     /// The records of the partition that has been deferred longest; none if these partitions have none.
@@ -187,6 +232,14 @@ public final class RetryQueue {
                 .collect(Collectors.toSet());
     }
 
+    /// Those of the [#full] partitions whose records mostly wait because of failures, and not for a worker.
+    synchronized List<TopicPartition> fullOfFailures() {
+        return full().stream()
+                .filter(partition -> 2 * queueFor(partition).failingCount()
+                        >= queueFor(partition).size())
+                .toList();
+    }
+
     /// Whether the container's acknowledgements do not tell how far a partition is finished.
     synchronized boolean isReordered(TopicPartition partition) {
         return reordered.contains(partition);
@@ -206,8 +259,17 @@ public final class RetryQueue {
                 .sum();
     }
 
+    /// How many records wait or are running.
+    public synchronized int size() {
+        return partitions.values().stream().mapToInt(PartitionQueue::size).sum();
+    }
+
     long nowMs() {
         return nowMs.getAsLong();
+    }
+
+    private PartitionQueue queueFor(TopicPartition partition) {
+        return partitions.computeIfAbsent(partition, unused -> new PartitionQueue(running));
     }
 
     private Optional<PartitionQueue> queueOf(TopicPartition partition) {

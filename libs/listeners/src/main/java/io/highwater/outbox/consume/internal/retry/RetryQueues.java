@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 
 /// The queues of all consumers of an application.
@@ -24,32 +25,51 @@ public final class RetryQueues {
     }
 
     public RetryingConsumer addTo(Consumer<byte[], byte[]> consumer, String group, int maxPollRecords) {
-        var queue = new RetryQueue(maxBytes, maxPollRecords, nowMs);
-        groups.put(queue, group);
+        var queue = newQueue(group, maxPollRecords);
         return new RetryingConsumer(consumer, queue, () -> groups.remove(queue));
     }
 
-    /// How many records wait.
-    public int size(String group, String topic) {
-        return count(group, topic, PartitionQueue::size);
+    public ConcurrentConsumer addTo(
+            Consumer<byte[], byte[]> consumer, String group, int maxPollRecords, KeyHandler handler) {
+        var queue = newQueue(group, maxPollRecords);
+        return new ConcurrentConsumer(consumer, queue, () -> groups.remove(queue), handler, group);
     }
 
-    /// How many records wait or are deferred.
+    private RetryQueue newQueue(String group, int maxPollRecords) {
+        var queue = new RetryQueue(maxBytes, maxPollRecords, nowMs);
+        groups.put(queue, group);
+        return queue;
+    }
+
+    /// How many records wait because of failures.
+    public int size(String group, String topic) {
+        return count(group, topic, PartitionQueue::failingCount);
+    }
+
+    /// How many keys workers have.
+    public int running(String group) {
+        return queuesOf(group).mapToInt(RetryQueue::runningCount).sum();
+    }
+
+    /// How many records wait, are running or are deferred.
     public int lag(String group, String topic) {
         return count(group, topic, queue -> queue.size() + queue.deferredCount());
     }
 
     private int count(String group, String topic, ToIntFunction<PartitionQueue> records) {
-        return groups.entrySet().stream()
-                .filter(each -> each.getValue().equals(group))
-                .mapToInt(each -> each.getKey().count(topic, records))
-                .sum();
+        return queuesOf(group).mapToInt(queue -> queue.count(topic, records)).sum();
     }
 
-    /// For health: the partitions that pause.
+    private Stream<RetryQueue> queuesOf(String group) {
+        return groups.entrySet().stream()
+                .filter(each -> each.getValue().equals(group))
+                .map(Map.Entry::getKey);
+    }
+
+    /// For health: the partitions that pause for their retries.
     public List<String> waitingFor() {
         return groups.entrySet().stream()
-                .flatMap(each -> each.getKey().full().stream()
+                .flatMap(each -> each.getKey().fullOfFailures().stream()
                         .map(partition ->
                                 "retries of the group %s: failing records of %s fill highwater.listener.retry-buffer"
                                         .formatted(each.getValue(), partition)))

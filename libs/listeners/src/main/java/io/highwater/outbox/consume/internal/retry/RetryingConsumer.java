@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// so interceptors, filters and pauses apply to it, and every commit passes the queue.
 ///
 /// Thread-safety: as the consumer.
-public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
+public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> permits ConcurrentConsumer {
     /// Under the consumer protocol, a poll needs a moment of the client's background thread.
     private static final long MIN_POLL_MS = 5;
 
@@ -64,6 +64,9 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
         return new Revocations(container);
     }
 
+    /// Runs while the queue still has the records of these partitions.
+    protected void beforeRevocation(Collection<TopicPartition> partitions) {}
+
     @Override
     protected void beforeClose() {
         onClose.run();
@@ -71,12 +74,12 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     @Override
     public void commitSync() {
-        delegate.commitSync(finishedOffsets());
+        commitSync(finishedOffsets());
     }
 
     @Override
     public void commitSync(Duration timeout) {
-        delegate.commitSync(finishedOffsets(), timeout);
+        commitSync(finishedOffsets(), timeout);
     }
 
     @Override
@@ -86,13 +89,13 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     @Override
     public void commitAsync(@Nullable OffsetCommitCallback callback) {
-        delegate.commitAsync(finishedOffsets(), callback);
+        commitAsync(finishedOffsets(), callback);
     }
 
-    /// A listener or a rebalance listener asks to commit the positions, which lie beyond the unfinished records.
-    private Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
+    /// What is committed in place of the positions, which lie beyond the unfinished records.
+    public Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (var partition : delegate.assignment()) {
+        for (var partition : assignment()) {
             committable(partition, new OffsetAndMetadata(0)).ifPresent(offset -> offsets.put(partition, offset));
         }
         return offsets;
@@ -128,8 +131,7 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
         var untilDue = Duration.ofMillis(
                 Math.max(MIN_POLL_MS, deferred.isEmpty() ? queue.nextDueMs(wanted) - queue.nowMs() : 0));
         pausedForPoll.addAll(deferred);
-        queue.full().stream().filter(wanted::contains).forEach(pausedForPoll::add);
-        var fetched = pollWithPauses(untilDue.compareTo(timeout) < 0 ? untilDue : timeout);
+        var fetched = pollUnlessFull(wanted, untilDue.compareTo(timeout) < 0 ? untilDue : timeout);
         if (!fetched.isEmpty()) {
             pollSize = fetched.count();
         } else if (deferred.isEmpty()) {
@@ -141,7 +143,8 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
     }
 
     /// Partitions pause only for the poll, so that this never undoes a pause of the application, nor the reverse.
-    private ConsumerRecords<byte[], byte[]> pollWithPauses(Duration timeout) {
+    ConsumerRecords<byte[], byte[]> pollUnlessFull(Set<TopicPartition> wanted, Duration timeout) {
+        queue.full().stream().filter(wanted::contains).forEach(pausedForPoll::add);
         try {
             delegate.pause(List.copyOf(pausedForPoll));
             return delegate.poll(timeout);
@@ -188,7 +191,7 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
             return Optional.empty();
         }
         try {
-            var offset = queue.committableOffset(partition, delegate.position(partition, Duration.ZERO));
+            var offset = queue.committableOffset(partition, position(partition, Duration.ZERO));
             // A leader epoch is true only for its own offset.
             return Optional.of(
                     offset == acknowledged.offset()
@@ -220,6 +223,7 @@ public final class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            beforeRevocation(partitions);
             forgetAfter(() -> container.onPartitionsRevoked(partitions), partitions);
         }
 

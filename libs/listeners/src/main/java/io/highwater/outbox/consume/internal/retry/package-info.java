@@ -1,4 +1,4 @@
-/// Keeps failed records, and those of their keys, until they are due, while the consumer reads on.
+/// Keeps records in the order of their keys until a retry is due or a worker is free, while the consumer reads on.
 @NullMarked
 package io.highwater.outbox.consume.internal.retry;
 

@@ -19,9 +19,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Names the retry settings of single listeners that would have no effect.
-record RetryOverridesCheck(RetryPolicies policies, Environment environment) {
-    private static final Logger LOG = LoggerFactory.getLogger(RetryOverridesCheck.class);
+/// Names the settings of single listeners that would have no effect.
+record OverridesCheck(RetryPolicies policies, Environment environment) {
+    private static final Logger LOG = LoggerFactory.getLogger(OverridesCheck.class);
     private static final ConfigurationPropertyName PREFIX =
             ConfigurationPropertyName.of("highwater.listener.overrides");
 
@@ -41,7 +41,7 @@ record RetryOverridesCheck(RetryPolicies policies, Environment environment) {
     private void refuseUnknownSettings() {
         var bound = new HashSet<String>();
         Binder.get(environment)
-                .bind(PREFIX, Bindable.mapOf(String.class, RetrySettings.class), new AbstractBindHandler() {
+                .bind(PREFIX, Bindable.mapOf(String.class, OverrideSettings.class), new AbstractBindHandler() {
                     @Override
                     public Object onSuccess(
                             ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
@@ -55,8 +55,8 @@ record RetryOverridesCheck(RetryPolicies policies, Environment environment) {
                     if (!bound.contains(lettersOf(name))) {
                         throw new SetupException(name
                                 + " is no setting: a listener can have attempts, backoff,"
-                                + " not-retryable-exceptions and outage-exceptions. Write a name with dots as [a.b],"
-                                + " and in a variable without its punctuation.");
+                                + " not-retryable-exceptions, outage-exceptions and concurrent-keys. Write a name with"
+                                + " dots as [a.b], and in a variable without its punctuation.");
                     }
                 }
             }

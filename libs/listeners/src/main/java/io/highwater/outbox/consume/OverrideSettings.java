@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
-/// The retry settings of one listener, as in [ListenerSettings]. Null stands for a value that is not set.
-record RetrySettings(
+/// The settings of one listener, as in [ListenerSettings]. Null stands for a value that is not set.
+record OverrideSettings(
         @Nullable Integer attempts,
         @DefaultValue BackOffSettings backoff,
         @Nullable List<Class<? extends Throwable>> notRetryableExceptions,
-        @Nullable List<Class<? extends Throwable>> outageExceptions) {
+        @Nullable List<Class<? extends Throwable>> outageExceptions,
+        @Nullable Integer concurrentKeys) {
     /// @param prefix of these settings, for errors
     /// @throws IllegalArgumentException that names an invalid setting
-    RetryPolicy toPolicy(String prefix, RetrySettings inherited) {
+    RetryPolicy toPolicy(String prefix, OverrideSettings inherited) {
         var policy = new RetryPolicy(
                 Objects.requireNonNull(attempts == null ? inherited.attempts : attempts),
                 backoff.orElse(inherited.backoff).toDelays(prefix + ".backoff"),

@@ -1,0 +1,47 @@
+package io.highwater.outbox.consume;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.MessageListenerContainer;
+
+/// Names what keeps listeners from handling as many keys at once as `highwater.listener.concurrent-keys` says.
+///
+/// @param pool empty if Spring Boot does not know its kind
+record ConcurrentKeysCheck(
+        ListenerSettings settings, MessageListenerContainerFactory factory, Optional<DataSourcePoolMetadata> pool) {
+    private static final Logger LOG = LoggerFactory.getLogger(ConcurrentKeysCheck.class);
+
+    /// @param registered the containers of all `@KafkaListener`s
+    void run(Stream<MessageListenerContainer> registered) {
+        var typed = factory.typedContainers().keySet();
+        registered
+                .filter(container -> !typed.contains(container) && settings.concurrentKeysOf(container) > 1)
+                .forEach(container -> LOG.warn(
+                        "highwater.listener.concurrent-keys is not used for {} in the group {}, which is no typed listener.",
+                        container.getListenerId(),
+                        container.getGroupId()));
+        if (typed.stream().anyMatch(container -> settings.concurrentKeysOf(container) > 1)) {
+            typed.forEach(factory::keyHandlerOf);
+            checkPool(typed.stream().mapToLong(this::connectionsOf).sum());
+        }
+    }
+
+    private long connectionsOf(MessageListenerContainer container) {
+        var consumers = ((ConcurrentMessageListenerContainer<?, ?>) container).getConcurrency();
+        return (long) consumers * settings.concurrentKeysOf(container);
+    }
+
+    private void checkPool(long needed) {
+        pool.map(DataSourcePoolMetadata::getMax)
+                .filter(size -> size > 0 && size <= needed)
+                .ifPresent(size -> LOG.warn(
+                        "The connection pool is too small: with highwater.listener.concurrent-keys, the listeners can use {} connections, and it has {} for the whole application. Raise spring.datasource.hikari.maximum-pool-size above {}, or handle fewer keys at once.",
+                        needed,
+                        size,
+                        needed));
+    }
+}

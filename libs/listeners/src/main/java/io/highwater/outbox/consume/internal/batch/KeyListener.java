@@ -1,0 +1,137 @@
+package io.highwater.outbox.consume.internal.batch;
+
+import io.highwater.outbox.consume.internal.failure.InPlaceRetries;
+import io.highwater.outbox.consume.internal.failure.RecordFailure;
+import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
+import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
+import io.highwater.outbox.consume.internal.retry.KeyHandler;
+import io.highwater.outbox.schema.SetupException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.listener.ListenerUtils;
+import org.springframework.kafka.support.KafkaUtils;
+import org.springframework.util.backoff.BackOffExecution;
+
+/// What the workers of a [ConcurrentConsumer] call in place of the [BatchListener]: has the records of one key handled,
+/// and gives failures to the container's error handler.
+///
+/// @param invokers call the application's code, which gets this consumer
+public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invoker> invokers, int concurrentKeys)
+        implements KeyHandler {
+    /// Slower messages share no transaction, because it would keep their locks from the other keys.
+    private static final Duration SLOW_MESSAGE = Duration.ofMillis(20);
+
+    /// @throws SetupException if the container takes a record for finished when its listener has returned
+    public void checkContainer() {
+        if (BatchLimit.Deferral.of(listener.container()) != BatchLimit.Deferral.ALWAYS) {
+            throw new SetupException(
+                    ("The listener %s cannot have highwater.listener.concurrent-keys above 1, because its container has"
+                                    + " a transaction manager, a BatchInterceptor, or an error handler that seeks or is"
+                                    + " not the library's.")
+                            .formatted(listener.container().getListenerId()));
+        }
+    }
+
+    @Override
+    public void handle(
+            List<ConsumerRecord<byte[], byte[]>> records, ConcurrentConsumer consumer, BooleanSupplier isCancelled) {
+        var turn = new Turn(listener, invokers.apply(consumer), consumer, isCancelled);
+        KafkaUtils.setConsumerGroupId(listener.container().getGroupId());
+        try {
+            turn.invoker().withThreadState(() -> turn.run(records));
+        } finally {
+            KafkaUtils.clearConsumerGroupId();
+            listener.context().otherServers().up();
+        }
+    }
+
+    @Override
+    public boolean isStopping() {
+        return !listener.container().isRunning();
+    }
+
+    @Override
+    public boolean abortIfOverdue(Thread worker) {
+        return listener.context().transactions().timeout().abortIfOverdue(worker);
+    }
+
+    /// The time for which one key has a worker.
+    private record Turn(
+            BatchListener listener, Invoker invoker, ConcurrentConsumer consumer, BooleanSupplier isCancelled) {
+        void run(List<ConsumerRecord<byte[], byte[]>> records) {
+            if (records.size() == 1
+                    || invoker.listHandler().isPresent()
+                    || listener.batches().isPrepared()) {
+                handle(records);
+                return;
+            }
+            var startNs = System.nanoTime();
+            if (handle(records.subList(0, 1)) && System.nanoTime() - startNs < SLOW_MESSAGE.toNanos()) {
+                handle(records.subList(1, records.size()));
+            }
+        }
+
+        /// Returns false if a record has failed, or the turn is cancelled.
+        private boolean handle(List<ConsumerRecord<byte[], byte[]>> records) {
+            var container = listener.container();
+            var retries = new InPlaceRetries(listener.context().retryPolicies().of(container));
+            var rest = records;
+            for (var attempt = 1; !isCancelled.getAsBoolean(); attempt++) {
+                try {
+                    var limit = new BatchLimit(
+                            listener.context().maxBatchTime(),
+                            BatchLimit.Deferral.ALWAYS,
+                            isCancelled,
+                            System::nanoTime);
+                    var untried = listener.batches().handle(rest, invoker, limit);
+                    completeFirst(rest, rest.size() - untried.size());
+                    listener.onHandled().accept(consumer.retryQueue().size());
+                    listener.goesOn();
+                    return true;
+                } catch (RecordFailure failure) {
+                    rest = completeFirst(rest, rest.indexOf(failure.getRecord()));
+                    var delayMs = retries.nextBackOff(failure);
+                    if (failure instanceof RecordFailure.Outage outage) {
+                        listener.waitsFor(outage, consumer);
+                        errors().handleOutage(outage, attempt);
+                    } else if (delayMs == BackOffExecution.STOP) {
+                        listener.goesOn();
+                        errors().handleDefect((RecordFailure.Defect) failure, consumer, container);
+                    }
+                    if (delayMs == BackOffExecution.STOP || !sleep(delayMs)) {
+                        return false;
+                    }
+                }
+            }
+            return false;
+        }
+
+        /// Returns the others.
+        private List<ConsumerRecord<byte[], byte[]>> completeFirst(
+                List<ConsumerRecord<byte[], byte[]>> records, int count) {
+            records.subList(0, count).forEach(consumer.retryQueue()::completeRecord);
+            return records.subList(count, records.size());
+        }
+
+        /// Returns false after an interrupt.
+        private boolean sleep(long delayMs) {
+            try {
+                ListenerUtils.conditionalSleep(() -> !isCancelled.getAsBoolean(), delayMs);
+                return true;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+
+        private RetainingErrorHandler errors() {
+            return (RetainingErrorHandler)
+                    Objects.requireNonNull(listener.container().getCommonErrorHandler());
+        }
+    }
+}
