@@ -35,6 +35,7 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.event.ListenerContainerIdleEvent;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.support.KafkaHeaders;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.util.Assert;
@@ -197,23 +198,49 @@ class ConcurrentKeysIT extends ConfiguredListenerFixture {
     }
 
     @Test
-    void anErrorStopsTheContainerAndLosesNoRecord() {
-        send(0, "ann");
+    void anErrorStopsTheContainerWhoseSlowKeyThenKeepsNoPartition() {
+        blocked.add("slow");
+        send(0, "slow", "ann");
 
-        fourKeys(_ -> {
-                    if (calls.size() == 1) {
+        fourKeys(key -> {
+                    block(key);
+                    if (key.equals("ann") && Collections.frequency(calls, key) == 1) {
                         throw new NoClassDefFoundError("Calendar");
                     }
                 })
                 .run(context -> {
+                    desk(context).getContainerProperties().setShutdownTimeout(100);
                     desk(context).start();
                     awaitThat(() -> !calls.isEmpty() && !desk(context).isInExpectedState());
                     desk(context).stop();
                     desk(context).start();
-                    awaitThat(() -> handled.contains("ann"));
+                    send(1, "bob");
+                    awaitThat(() -> handled.containsAll(List.of("ann", "bob")));
+                    blocked.clear();
+                    awaitThat(() -> committed() == 2);
                 });
 
-        assertThat(calls).hasSize(2);
+        assertThat(handled).containsExactlyInAnyOrder("slow", "ann", "bob");
+    }
+
+    record Counter(AtomicInteger calls) {
+        @KafkaListener(id = "counter", groupId = "${name}-counter", topics = "${name}", errorHandler = "discard")
+        void on(Note note) {
+            if (calls.incrementAndGet() == 1) {
+                throw new OptimisticLockingFailureException("changed by another key");
+            }
+        }
+    }
+
+    @Test
+    void aConflictDoesNotReachAnErrorHandlerThatWouldDiscardTheMessage() {
+        send(0, "ann");
+        var counter = new Counter(new AtomicInteger());
+
+        application(_ -> {}, "concurrent-keys=2")
+                .withBean(Counter.class, () -> counter)
+                .withBean("discard", KafkaListenerErrorHandler.class, () -> (_, _) -> "discarded")
+                .run(_ -> awaitThat(() -> counter.calls().get() == 2));
     }
 
     static final class Archive implements PreparesBatches {

@@ -2,7 +2,9 @@ package io.highwater.outbox.consume.internal.adapter;
 
 import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.Invoker;
+import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.failure.Causes;
+import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import io.highwater.outbox.outage.Failure;
 import java.sql.SQLException;
 import java.util.List;
@@ -67,9 +69,17 @@ record MethodInvoker(
     /// A deadlock or a lost connection is not the message's fault, and an error handler would discard it for good.
     @Override
     public Optional<Invoker> errorHandlerFor(Throwable failure) {
-        return failure instanceof Invocation.MethodFailedException method && !isTransientSqlFailure(method.thrown)
+        return failure instanceof Invocation.MethodFailedException method
+                        && !isTransientSqlFailure(method.thrown)
+                        && !isConflictOfKeys(method.thrown)
                 ? Optional.of(new MethodInvoker(listener, consumer, method.thrown))
                 : Optional.empty();
+    }
+
+    /// Keys that are handled at once also cause conflicts without an SQL error, as over a `@Version`.
+    private boolean isConflictOfKeys(Exception thrown) {
+        return Causes.isContention(thrown)
+                && DelegatingConsumer.unwrap(consumer, ConcurrentConsumer.class).isPresent();
     }
 
     private static boolean isTransientSqlFailure(Exception thrown) {

@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.event.ListenerContainerIdleEvent;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
@@ -51,6 +52,10 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
 
     @Override
     public void publishEvent(Object event) {
+        if (event instanceof ConsumerStoppingEvent stopping
+                && stopping.getConsumer() instanceof ConcurrentConsumer concurrent) {
+            concurrent.stopWorkers();
+        }
         if (event instanceof ListenerContainerIdleEvent idle) {
             var consumer = idle.getConsumer();
             if (consumer instanceof ConcurrentConsumer concurrent) {

@@ -78,37 +78,45 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
 
         /// Returns false if a record has failed, or the turn is cancelled.
         private boolean handle(List<ConsumerRecord<byte[], byte[]>> records) {
-            var container = listener.container();
-            var retries = new InPlaceRetries(listener.context().retryPolicies().of(container));
+            var policy = listener.context().retryPolicies().of(listener.container());
+            var retries = new InPlaceRetries(policy);
             var rest = records;
-            for (var attempt = 1; !isCancelled.getAsBoolean(); attempt++) {
+            while (!isCancelled.getAsBoolean()) {
                 try {
-                    var limit = new BatchLimit(
-                            listener.context().maxBatchTime(),
-                            BatchLimit.Deferral.ALWAYS,
-                            isCancelled,
-                            System::nanoTime);
-                    var untried = listener.batches().handle(rest, invoker, limit);
-                    completeFirst(rest, rest.size() - untried.size());
-                    listener.onHandled().accept(consumer.retryQueue().size());
-                    listener.goesOn();
+                    attempt(rest);
                     return true;
                 } catch (RecordFailure failure) {
-                    rest = completeFirst(rest, rest.indexOf(failure.getRecord()));
-                    var delayMs = retries.nextBackOff(failure);
-                    if (failure instanceof RecordFailure.Outage outage) {
-                        listener.waitsFor(outage, consumer);
-                        errors().handleOutage(outage, attempt);
-                    } else if (delayMs == BackOffExecution.STOP) {
-                        listener.goesOn();
-                        errors().handleDefect((RecordFailure.Defect) failure, consumer, container);
-                    }
-                    if (delayMs == BackOffExecution.STOP || !sleep(delayMs)) {
+                    var finished = rest.indexOf(failure.getRecord());
+                    rest = completeFirst(rest, finished);
+                    retries = finished > 0 ? new InPlaceRetries(policy) : retries;
+                    if (!awaitRetry(failure, rest.getFirst(), retries)) {
                         return false;
                     }
                 }
             }
             return false;
+        }
+
+        private void attempt(List<ConsumerRecord<byte[], byte[]>> records) {
+            var limit = new BatchLimit(
+                    listener.context().maxBatchTime(), BatchLimit.Deferral.ALWAYS, isCancelled, System::nanoTime);
+            var untried = listener.batches().handle(records, invoker, limit);
+            completeFirst(records, records.size() - untried.size());
+            listener.onHandled().accept(consumer.retryQueue().size());
+            listener.goesOn();
+        }
+
+        /// Returns false if the key gives its worker back.
+        private boolean awaitRetry(RecordFailure failure, ConsumerRecord<?, ?> failed, InPlaceRetries retries) {
+            var delayMs = retries.nextBackOff(failure);
+            if (failure instanceof RecordFailure.Outage outage) {
+                listener.waitsFor(outage, consumer);
+                errors().handleOutage(outage, retries.failures());
+            } else if (delayMs == BackOffExecution.STOP && consumer.retryQueue().contains(failed)) {
+                listener.goesOn();
+                errors().handleDefect((RecordFailure.Defect) failure, consumer, listener.container());
+            }
+            return delayMs != BackOffExecution.STOP && sleep(delayMs);
         }
 
         /// Returns the others.

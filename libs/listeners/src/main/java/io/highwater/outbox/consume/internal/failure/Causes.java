@@ -48,7 +48,7 @@ public final class Causes {
     }
 
     /// Whether another transaction was in the way: a deadlock, say.
-    static boolean isContention(@Nullable Throwable thrown) {
+    public static boolean isContention(@Nullable Throwable thrown) {
         return causes(thrown)
                 .anyMatch(cause -> cause instanceof ConcurrencyFailureException
                         || (cause instanceof SQLException sql

@@ -3,7 +3,8 @@ package io.highwater.outbox.consume.internal.failure;
 import java.time.Duration;
 import org.springframework.util.backoff.BackOffExecution;
 
-/// The retries for which a key keeps its worker, and which use up no attempt: those in an outage, and those after a
+/// The retries of one record for which its key keeps its worker, and which use up no attempt: those
+/// in an outage, and those after a
 /// conflict with another transaction. Each worker that sleeps is one less to press on the server or on the row.
 ///
 /// Thread-safety: none.
@@ -18,13 +19,19 @@ public final class InPlaceRetries {
     private final BackOffExecution outage = RetryPolicy.Delays.DEFAULT.backOff().start();
     private final BackOffExecution conflict = CONFLICT_DELAYS.backOff().start();
     private int conflicts;
+    private int failures;
 
     public InPlaceRetries(RetryPolicy policy) {
         this.policy = policy;
     }
 
+    public int failures() {
+        return failures;
+    }
+
     /// Returns milliseconds, or [BackOffExecution#STOP] if the failure counts as an attempt.
     public long nextBackOff(RecordFailure failure) {
+        failures++;
         if (failure instanceof RecordFailure.Outage) {
             return outage.nextBackOff();
         }

@@ -50,13 +50,17 @@ public final class ConcurrentConsumer extends RetryingConsumer {
 
     /// Whether a key is running.
     public boolean isBusy() {
-        return queue.runningCount() > 0;
+        return workers.isBusy();
+    }
+
+    /// Starts no further handler, even if the container is started again before this consumer is closed.
+    public void stopWorkers() {
+        workers.shutdown();
     }
 
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         workers.rethrowError();
-        workers.abortOverdue();
         return call(() -> {
             var wanted = unpaused();
             workers.runOnly(wanted);
@@ -99,26 +103,35 @@ public final class ConcurrentConsumer extends RetryingConsumer {
 
     @Override
     public void unsubscribe() {
+        stopWorkers();
         drain();
         commitFinished(); // Assigned partitions are not revoked.
         super.unsubscribe();
     }
 
+    /// After a fatal error the container does not unsubscribe, and its successor must not wait for a slow key.
     @Override
     protected void beforeClose() {
+        stopWorkers();
+        try {
+            if (isBusy()) {
+                super.unsubscribe();
+            }
+        } catch (KafkaException e) {
+            LOG.debug("could not leave the group before the last handlers have ended", e);
+        }
         drain();
         super.beforeClose();
     }
 
     /// Waits for all handlers that do not hang, and stays in the group meanwhile.
     private void drain() {
-        workers.shutdown();
-        while (workers.abortOverdue() < queue.runningCount() && awaitIdle(queue.runningPartitions())) {
+        while (workers.mayFinish() && awaitIdle(queue.runningPartitions())) {
             try {
                 if (isBusy()) {
                     call(() -> fetchAndEnqueue(unpaused(), Duration.ZERO));
                 }
-            } catch (KafkaException | IllegalStateException e) { // a wakeup, or what has stopped the container
+            } catch (KafkaException | IllegalStateException e) { // a wakeup, or it has left its group
                 LOG.debug("a poll beside the last handlers failed", e);
             }
         }

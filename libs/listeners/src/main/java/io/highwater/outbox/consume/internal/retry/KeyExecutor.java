@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume.internal.retry;
 
+import io.highwater.outbox.LogText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -7,7 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,15 +26,21 @@ import org.slf4j.LoggerFactory;
 final class KeyExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(KeyExecutor.class);
     private static final Duration AFTER_UNEXPECTED_FAILURE = Duration.ofSeconds(1);
+    private static final Duration WATCH_PERIOD = Duration.ofSeconds(1);
 
     private final ConcurrentConsumer consumer;
     private final RetryQueue queue;
     private final KeyHandler handler;
     private final ThreadPoolExecutor pool;
+
+    /// Applies the time limit of handlers. The consumer's thread cannot, because it may wait for the broker.
+    private final ScheduledExecutorService watch;
+
     private final Set<Thread> busyThreads = ConcurrentHashMap.newKeySet();
     private volatile Set<TopicPartition> partitions = Set.of();
     private volatile @Nullable Error error;
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The watch ends itself.
     KeyExecutor(ConcurrentConsumer consumer, RetryQueue queue, KeyHandler handler, String group) {
         this.consumer = consumer;
         this.queue = queue;
@@ -41,6 +50,9 @@ final class KeyExecutor {
         var size = handler.concurrentKeys();
         this.pool = new ThreadPoolExecutor(size, size, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), threads);
         this.pool.allowCoreThreadTimeOut(true);
+        this.watch = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name(group + "-handler-timeout").factory());
+        this.watch.scheduleWithFixedDelay(this::watch, 0, WATCH_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Starts the keys of these partitions that are due, and cancels those of all others.
@@ -64,9 +76,29 @@ final class KeyExecutor {
         }
     }
 
-    /// Returns how many handlers are past their time limit.
-    long abortOverdue() {
+    /// Also between two turns of one key.
+    synchronized boolean isBusy() {
+        return queue.runningCount() > 0;
+    }
+
+    /// Whether a handler runs that is not past its time limit.
+    boolean mayFinish() {
+        return abortOverdue() < queue.runningCount();
+    }
+
+    private long abortOverdue() {
         return busyThreads.stream().filter(handler::abortIfOverdue).count();
+    }
+
+    private void watch() {
+        try {
+            abortOverdue();
+        } catch (RuntimeException e) { // It would cancel all further runs.
+            LOG.warn("could not abort a handler", e);
+        }
+        if (pool.isTerminated()) {
+            watch.shutdown();
+        }
     }
 
     /// An `Error` of a handler stops the container, as it does on the consumer's own thread.
@@ -83,12 +115,20 @@ final class KeyExecutor {
     }
 
     private synchronized void dispatch() {
-        while (error == null && !handler.isStopping() && queue.runningCount() < handler.concurrentKeys()) {
+        while (error == null
+                && !pool.isShutdown()
+                && !handler.isStopping()
+                && queue.runningCount() < handler.concurrentKeys()) {
             var records = queue.startKey(partitions);
             if (records.isEmpty()) {
                 return;
             }
-            pool.execute(() -> run(records));
+            try {
+                pool.execute(() -> run(records));
+            } catch (OutOfMemoryError e) { // The system allows no further thread.
+                queue.endKey(RecordKey.of(records.getFirst()));
+                fail(e);
+            }
         }
     }
 
@@ -103,11 +143,16 @@ final class KeyExecutor {
             LOG.error("could not handle a key of {}, and will try again", key.partition(), e);
             queue.postponeKey(key, AFTER_UNEXPECTED_FAILURE.toMillis());
         } catch (Error e) {
-            error = e;
+            fail(e);
         } finally {
             busyThreads.remove(Thread.currentThread());
             end(key);
         }
+    }
+
+    private void fail(Error thrown) {
+        LOG.error("a worker has failed, and its listener stops: {}", LogText.of(thrown));
+        error = thrown;
     }
 
     private boolean isCancelled(RecordKey key, ConsumerRecord<?, ?> last) {

@@ -171,7 +171,8 @@ public final class RetryQueue {
         queueOf(key.partition()).ifPresent(queue -> queue.requeue(key, nowMs()));
     }
 
-    synchronized boolean contains(ConsumerRecord<?, ?> record) {
+    /// False after a revocation or a seek, and when the record is finished.
+    public synchronized boolean contains(ConsumerRecord<?, ?> record) {
         return findSame(record).isPresent();
     }
 
