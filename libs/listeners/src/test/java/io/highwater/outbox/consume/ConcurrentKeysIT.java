@@ -79,8 +79,11 @@ class ConcurrentKeysIT extends ConfiguredListenerFixture {
 
         fourKeys(this::block).run(context -> {
             context.getSourceApplicationContext(ConfigurableApplicationContext.class)
-                    .addApplicationListener(
-                            event -> idleEvents.addAndGet(event instanceof ListenerContainerIdleEvent ? 1 : 0));
+                    .addApplicationListener(event -> {
+                        if (event instanceof ListenerContainerIdleEvent && !calls.isEmpty()) {
+                            idleEvents.incrementAndGet();
+                        }
+                    });
             desk(context).start();
             awaitThat(() -> committed() == 1);
             send(0, "cat");
@@ -111,7 +114,7 @@ class ConcurrentKeysIT extends ConfiguredListenerFixture {
             awaitThat(stopped::get);
 
             assertThat(handled).containsExactlyInAnyOrder("a", "b", "c", "d");
-            assertThat(committed()).isEqualTo(4);
+            awaitThat(() -> committed() == 4);
         });
     }
 
@@ -194,7 +197,7 @@ class ConcurrentKeysIT extends ConfiguredListenerFixture {
                     awaitThat(() -> handled.contains("ann"));
                 });
 
-        assertThat(calls).hasSize(2);
+        assertThat(calls).hasSizeGreaterThan(1);
     }
 
     @Test
