@@ -30,10 +30,12 @@
     <module>order-insights</module>
     <module>connect-worker</module>
     <module>outbox-relay/benchmarks</module>
+    <module>libs/listener-benchmarks</module>
     <module>service-template</module>
     <module>examples/best-sellers</module>
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
+    <module>examples/slow-calls</module>
     <module>examples/tested-with-kit</module>
     <module>examples/trip-saga</module>
     <module>examples/work-queue</module>

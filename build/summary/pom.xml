@@ -60,6 +60,19 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>listener-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>api-tests</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -165,6 +178,19 @@
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>work-queue</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>slow-calls</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

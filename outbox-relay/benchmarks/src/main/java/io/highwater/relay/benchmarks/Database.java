@@ -9,13 +9,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// A new PostgreSQL server with logical decoding. Its commits wait for the disk.
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
     private final int port = ReservedPorts.take();
     private final SingleConnectionDataSource connection = new SingleConnectionDataSource(url(), "postgres", "", true);
     private final JdbcClient jdbc = JdbcClient.create(connection);
     private final Process server;
 
-    Database() throws IOException {
+    public Database() throws IOException {
         // A checkpoint would fall into one round and not into the next.
         var settings = Map.of("wal_level", "logical", "max_wal_size", "8GB", "checkpoint_timeout", "1h");
         server = new ProcessBuilder(new LocalPostgres(ScratchFolder.create("postgres"), port).prepare(settings))
@@ -30,8 +30,12 @@ final class Database implements AutoCloseable {
         return port;
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://localhost:%s/postgres".formatted(port);
+    }
+
+    public JdbcClient jdbc() {
+        return jdbc;
     }
 
     long pid() {

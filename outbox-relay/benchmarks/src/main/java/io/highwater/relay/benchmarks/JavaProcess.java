@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// A JVM that can be killed and started again. All have the same options, and log to `target/logs`.
-final class JavaProcess implements AutoCloseable {
+public final class JavaProcess implements AutoCloseable {
     /// As in the platform, the quick compiler alone. On two cores, the optimizing one competes with the load for
     /// minutes.
     private static final String COMPILER = "-XX:TieredStopAtLevel=" + Integer.getInteger("compiler.tier", 1);
@@ -17,7 +17,7 @@ final class JavaProcess implements AutoCloseable {
     private Process process;
 
     /// @param answers whether its standard output is read here
-    JavaProcess(String name, boolean answers, List<String> arguments) throws IOException {
+    public JavaProcess(String name, boolean answers, List<String> arguments) throws IOException {
         command = new ProcessBuilder(PublishedJars.java(), "-XX:+UseSerialGC", "-Xms512m", "-Xmx512m", COMPILER);
         command.command().addAll(arguments);
         command.redirectError(log(name)).redirectOutput(answers ? Redirect.PIPE : log(name));
@@ -35,7 +35,7 @@ final class JavaProcess implements AutoCloseable {
     }
 
     /// Does not wait until it works again.
-    void killAndStart() throws IOException {
+    public void killAndStart() throws IOException {
         close();
         process = command.start();
     }
