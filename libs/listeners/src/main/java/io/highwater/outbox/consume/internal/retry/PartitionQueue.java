@@ -92,7 +92,7 @@ final class PartitionQueue {
         return records;
     }
 
-    /// Lets a key that is no longer running have its next turn, after those of the keys that are due already.
+    /// Puts a key whose worker has ended behind the keys that are due already.
     void requeue(RecordKey key, long nowMs) {
         headOf(key).ifPresent(head -> postpone(head, Math.max(head.dueMs, nowMs)));
     }

@@ -152,7 +152,7 @@ public final class RetryQueue {
         }
     }
 
-    /// Gives a worker records of one key, and nobody else any of that key before [#endKey]. None if nothing is due.
+    /// Returns records of one key, which counts as running until [#endKey]; none if nothing is due.
     synchronized List<ConsumerRecord<?, ?>> startKey(Set<TopicPartition> among) {
         return dueFirst(among).map(queue -> queue.startNext(maxPollRecords)).orElse(List.of());
     }
