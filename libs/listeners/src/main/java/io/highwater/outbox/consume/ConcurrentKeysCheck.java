@@ -25,7 +25,7 @@ record ConcurrentKeysCheck(
                         container.getListenerId(),
                         container.getGroupId()));
         if (typed.stream().anyMatch(container -> settings.concurrentKeysOf(container) > 1)) {
-            typed.forEach(factory::keyHandlerOf);
+            typed.forEach(factory::keyHandlerOf); // Refuses a container now, and not only when it starts.
             checkPool(typed.stream().mapToLong(this::connectionsOf).sum());
         }
     }

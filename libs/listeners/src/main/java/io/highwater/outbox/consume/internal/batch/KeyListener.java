@@ -32,7 +32,8 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
             throw new SetupException(
                     ("The listener %s cannot have highwater.listener.concurrent-keys above 1, because its container has"
                                     + " a transaction manager, a BatchInterceptor, or an error handler that seeks or is"
-                                    + " not the library's.")
+                                    + " not the library's. Remove that, or set concurrent-keys=1 for its id or group"
+                                    + " below highwater.listener.overrides.")
                             .formatted(listener.container().getListenerId()));
         }
     }
