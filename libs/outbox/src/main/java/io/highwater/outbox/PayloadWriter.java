@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.internal.json.Difference;
 import io.highwater.outbox.internal.json.RoundTrip;
+import io.highwater.outbox.internal.row.Limits;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,7 @@ public final class PayloadWriter {
     /// @throws IllegalArgumentException when it must be read back, and cannot
     String write(Object payload, String type) {
         var text = json.writeValueAsString(payload);
+        Limits.requirePayload(text, type); // first, because a warning below could quote it
         if (reader != null && !warnedOf.contains(payload.getClass())) {
             try {
                 compare(payload, reader.read(text.getBytes(UTF_8), type, payload.getClass()), type);

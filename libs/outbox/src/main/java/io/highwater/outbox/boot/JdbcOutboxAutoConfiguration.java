@@ -2,6 +2,7 @@ package io.highwater.outbox.boot;
 
 import io.highwater.outbox.JdbcOutbox;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.TraceContext;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -45,7 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The [Outbox] in the application's primary data source, the tables of all libraries, and their clean-up. Payloads are
-/// written by the application's `JsonMapper` if it has one.
+/// written by the application's [OutboxSerializer] beans, or by its `JsonMapper` if it has one.
 @AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnBean(DataSource.class)
 @EnableConfigurationProperties({
@@ -114,6 +115,7 @@ public final class JdbcOutboxAutoConfiguration {
             OutboxSettings settings,
             Environment environment,
             ObjectProvider<JsonMapper> json,
+            ObjectProvider<OutboxSerializer> serializers,
             ObjectProvider<TraceContext> traces,
             ObjectProvider<Clock> clock) {
         return new JdbcOutbox(
@@ -121,6 +123,7 @@ public final class JdbcOutboxAutoConfiguration {
                 tables,
                 guard,
                 settings.payloadWriter(json.getIfUnique(JsonMapper::shared)),
+                serializers.orderedStream().toList(),
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
                 clock.getIfUnique(Clock::systemUTC));

@@ -18,13 +18,17 @@ public final class OutboxTable {
     public static final Schema SCHEMA = new Schema(
             "outbox",
             NAME,
-            List.of("io/highwater/outbox/schema/1-outbox.sql", "io/highwater/outbox/schema/2-outbox-headers.sql"),
+            List.of(
+                    "io/highwater/outbox/schema/1-outbox.sql",
+                    "io/highwater/outbox/schema/2-outbox-headers.sql",
+                    "io/highwater/outbox/schema/3-outbox-binary.sql"),
             1,
             List.of(
                     new Schema.Mark(
                             1, NAME, "topic", "message_key", "subject", "traceparent", "tracestate", "causation_id"),
                     new Schema.Mark(1, "outbox_expired_day", "table_name", "end_lsn"),
-                    new Schema.Mark(2, NAME, "headers")));
+                    new Schema.Mark(2, NAME, "headers"),
+                    new Schema.Mark(3, NAME, "binary_topic", "binary_key", "binary_content_type")));
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTable.class);
 

@@ -3,10 +3,12 @@ package io.highwater.outbox.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -24,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.kafka.common.serialization.LongSerializer;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
@@ -290,6 +293,44 @@ class SchemasIT {
         with(database).run(this::assertAppends);
 
         assertThat(texts("SELECT headers FROM outbox_event")).hasSize(2);
+    }
+
+    @Test
+    void anOutboxOfTheFirstReleaseTakesBytesAfterAnUpgradeThatTouchesNoRow() throws IOException {
+        for (var script : OutboxTable.SCHEMA.scripts().subList(0, 2)) {
+            new JdbcTemplate(database).execute(new ClassPathResource(script).getContentAsString(UTF_8));
+        }
+        jdbc.sql("ALTER TABLE outbox_event RENAME CONSTRAINT outbox_event_payload_check TO other")
+                .update();
+        with(database).withPropertyValues("highwater.schema.mode=validate").run(context -> {
+            assertAppends(context);
+            assertThatThrownBy(() -> append(context, new byte[1])).hasMessageContaining("3-outbox-binary.sql");
+        });
+        var files = "SELECT relfilenode::text FROM pg_class WHERE relname LIKE 'outbox_event%' ORDER BY relname";
+        var before = texts(files);
+
+        new Schemas(database).migrate(OutboxTable.SCHEMA);
+
+        assertThat(texts(files)).isEqualTo(before);
+        assertThat(texts("SELECT DISTINCT convalidated::text FROM pg_constraint WHERE conname LIKE '%row_check'"))
+                .containsExactly("false");
+        with(database).run(context -> {
+            context.getBean(CleanupJob.class).run();
+            append(context, new byte[900_000]);
+        });
+        assertThat(texts("SELECT length(payload)::text FROM outbox_event")).containsExactly("16", "1200000");
+        assertThatThrownBy(() -> jdbc.sql("UPDATE outbox_event SET payload = repeat('x', 900001)")
+                        .update())
+                .hasMessageContaining("outbox_event_row_check");
+    }
+
+    @Test
+    void serializerBeansAreUsed() {
+        var serializer = OutboxSerializer.forClass(Long.class, new LongSerializer(), "application/x-long");
+
+        with(database).withBean(OutboxSerializer.class, () -> serializer).run(context -> append(context, 1L));
+
+        assertThat(texts("SELECT payload FROM outbox_event")).containsExactly("AAAAAAAAAAE=");
     }
 
     @Test

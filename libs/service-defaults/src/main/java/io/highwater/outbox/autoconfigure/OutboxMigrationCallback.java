@@ -9,6 +9,7 @@ import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
 /// Keeps the tables that Flyway makes from `db/outbox` equal to the libraries' own. It is no migration: a versioned one
@@ -40,13 +41,19 @@ final class OutboxMigrationCallback implements Callback {
             case BEFORE_EACH_MIGRATE -> new OutboxTable(database).freeUsualPublication();
             case AFTER_EACH_MIGRATE ->
                 present.flatMap(schema -> schema.scripts().stream().skip(1))
-                        .map(ClassPathResource::new)
-                        .forEach(script -> ScriptUtils.executeSqlScript(context.getConnection(), script));
+                        .forEach(script -> unsplit(script).populate(context.getConnection()));
             default -> {
                 var schemas = new Schemas(database);
                 present.filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::migrate);
             }
         }
+    }
+
+    /// Spring would split a `DO` block at its semicolons.
+    private static ResourceDatabasePopulator unsplit(String script) {
+        var populator = new ResourceDatabasePopulator(new ClassPathResource(script));
+        populator.setSeparator(ScriptUtils.EOF_STATEMENT_SEPARATOR);
+        return populator;
     }
 
     /// Tables that are in use get a transaction each: a listener locks them in the other order.

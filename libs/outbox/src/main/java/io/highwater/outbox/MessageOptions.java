@@ -1,0 +1,43 @@
+package io.highwater.outbox;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What an [OutboxMessage] has besides its components. It travels among the headers and is not sent, as the key of
+/// Spring's `Message` does, because a further component would break the record patterns of existing programs.
+///
+/// @param hasTextKey whether the message's `key` counts; otherwise `binaryKey` does, which is null for no key
+record MessageOptions(
+        boolean hasTextKey,
+        @Nullable ByteBuffer binaryKey,
+        @Nullable String type,
+        @Nullable String contentType) {
+    static final String HEADER = MessageOptions.class.getName();
+    static final MessageOptions DEFAULT = new MessageOptions(true, null, null, null);
+
+    /// The payload of a message without a value.
+    enum Tombstone {
+        TOMBSTONE
+    }
+
+    static MessageOptions of(OutboxMessage message) {
+        return message.headers().get(HEADER) instanceof MessageOptions options ? options : DEFAULT;
+    }
+
+    MessageOptions withKey(byte @Nullable [] key) {
+        return new MessageOptions(false, key == null ? null : ByteBuffer.wrap(key.clone()), type, contentType);
+    }
+
+    MessageOptions withType(String type) {
+        return new MessageOptions(hasTextKey, binaryKey, type, contentType);
+    }
+
+    MessageOptions withContentType(String contentType) {
+        return new MessageOptions(hasTextKey, binaryKey, type, contentType);
+    }
+
+    Optional<byte[]> keyBytes() {
+        return Optional.ofNullable(binaryKey).map(ByteBuffer::array);
+    }
+}

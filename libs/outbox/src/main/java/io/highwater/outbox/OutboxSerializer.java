@@ -1,0 +1,112 @@
+package io.highwater.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+
+/// Declared as a bean, it has the outbox write some payloads with a Kafka [Serializer] instead of as JSON. A topic's
+/// serializer goes before a class's, and a subclass's before its superclass's.
+///
+/// ```java
+/// @Bean
+/// OutboxSerializer protobuf() {
+///     return OutboxSerializer.forClass(Message.class, (topic, message) -> message.toByteArray(),
+/// "application/protobuf");
+/// }
+/// ```
+///
+/// Pass a serializer that is configured, as to the constructor of `KafkaProducer`. It is called within `append` by any
+/// number of threads, but not for a tombstone, and is closed with the application. It gets the
+/// message's headers and may
+/// change them. Of those that the outbox sets, it may replace only `content-type` and `ce_type`.
+public final class OutboxSerializer implements AutoCloseable {
+    private final Set<String> topics;
+    private final @Nullable Class<?> type;
+    private final Serializer<?> serializer;
+    private final String contentType;
+
+    private OutboxSerializer(
+            Set<String> topics, @Nullable Class<?> type, Serializer<?> serializer, String contentType) {
+        if (contentType.isBlank()) {
+            throw new IllegalArgumentException("the content type of a serializer is empty");
+        }
+        this.topics = topics;
+        this.type = type;
+        this.serializer = serializer;
+        this.contentType = contentType;
+    }
+
+    /// For every payload of these topics, also a `byte[]`.
+    ///
+    /// @param contentType the records' `content-type`, of at most 255 characters
+    /// @throws IllegalArgumentException without a topic or a content type
+    public static OutboxSerializer forTopics(Collection<String> topics, Serializer<?> serializer, String contentType) {
+        if (topics.isEmpty()) {
+            throw new IllegalArgumentException("a serializer for topics needs at least one");
+        }
+        return new OutboxSerializer(Set.copyOf(topics), null, serializer, contentType);
+    }
+
+    /// For the payloads of this class or interface, in any topic.
+    ///
+    /// @param contentType the records' `content-type`, of at most 255 characters
+    /// @throws IllegalArgumentException without a content type
+    public static <T> OutboxSerializer forClass(Class<T> type, Serializer<? super T> serializer, String contentType) {
+        return new OutboxSerializer(Set.of(), type, serializer, contentType);
+    }
+
+    @Override
+    public void close() {
+        serializer.close();
+    }
+
+    Set<String> topics() {
+        return topics;
+    }
+
+    Optional<Class<?>> type() {
+        return Optional.ofNullable(type);
+    }
+
+    String contentType() {
+        return contentType;
+    }
+
+    /// @param value   null for a tombstone
+    /// @param headers all values of each name, in their order
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Serialized(byte @Nullable [] value, Map<String, List<byte @Nullable []>> headers) {}
+
+    /// @param own the message's headers, each a `String` or a `byte[]`
+    /// @throws IllegalArgumentException if the serializer is for another class
+    @SuppressWarnings("unchecked") // The serializer's own cast fails for another class.
+    Serialized serialize(String topic, Map<String, Object> own, Object payload) {
+        var headers = new RecordHeaders();
+        own.forEach((name, value) -> headers.add(
+                name, value instanceof byte[] bytes ? bytes : value.toString().getBytes(UTF_8)));
+        try {
+            var value = ((Serializer<Object>) serializer).serialize(topic, headers, payload);
+            var byName = new LinkedHashMap<String, List<byte @Nullable []>>();
+            headers.forEach(header -> byName.computeIfAbsent(header.key(), any -> new ArrayList<>())
+                    .add(header.value()));
+            return new Serialized(value, byName);
+        } catch (ClassCastException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot write a %s to the topic %s"
+                            .formatted(
+                                    serializer.getClass().getName(),
+                                    payload.getClass().getTypeName(),
+                                    topic),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.highwater.outbox.internal.row;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataIntegrityViolationException;
+
+/// The columns that become a record's topic, key and value. `3-outbox-binary.sql` describes their two forms.
+public record Content(
+        @Nullable String topic,
+        @Nullable String key,
+        String payload,
+        @Nullable String binaryTopic,
+        @Nullable String binaryKey,
+        @Nullable String binaryContentType) {
+    /// In Base64, this is the longest column that the relay's quarantine keeps whole.
+    private static final int MAX_KEY_BYTES = 768;
+
+    /// The form that every relay can send.
+    ///
+    /// @param json has passed [Limits#requirePayload(String, String)]
+    /// @throws DataIntegrityViolationException if the table would refuse it
+    public static Content json(String topic, String key, String json) {
+        Limits.requireTopic(topic);
+        requireTextKey(key);
+        return new Content(topic, key, json, null, null, null);
+    }
+
+    /// @param key   null for none
+    /// @param value null for a tombstone
+    /// @param type  the message's, for errors
+    /// @throws DataIntegrityViolationException if the table would refuse it
+    public static Content binary(
+            String topic, byte @Nullable [] key, byte @Nullable [] value, String contentType, String type) {
+        Limits.requireTopic(topic);
+        var textKey = key == null ? null : asText(key);
+        var binaryKey = key == null || textKey != null ? null : encodeKey(key);
+        if (value == null) {
+            return new Content(null, textKey, "", topic, binaryKey, null);
+        }
+        Limits.requirePayload(value, type);
+        Limits.requireText("content type", contentType, 255);
+        return new Content(null, textKey, Base64.getEncoder().encodeToString(value), topic, binaryKey, contentType);
+    }
+
+    /// The key of a message that was given a text.
+    ///
+    /// @throws DataIntegrityViolationException if it is null, empty or too long
+    public static String requireTextKey(@Nullable String key) {
+        if (key == null || key.isEmpty()) {
+            throw new DataIntegrityViolationException(
+                    "the key is null or empty: for a message without a key, use OutboxMessage.of(topic, payload)");
+        }
+        Limits.requireChars("key", key, Limits.MAX_KEY_CHARS);
+        return key;
+    }
+
+    /// Null unless `message_key` can hold it. Each key has one form, by which a backfill keeps its rows in order.
+    private static @Nullable String asText(byte[] key) {
+        var text = new String(key, UTF_8);
+        var fits =
+                !text.isEmpty() && text.indexOf('\0') < 0 && text.codePoints().count() <= Limits.MAX_KEY_CHARS;
+        return fits && Arrays.equals(text.getBytes(UTF_8), key) ? text : null;
+    }
+
+    private static String encodeKey(byte[] key) {
+        Limits.requireBytes("key", key, MAX_KEY_BYTES);
+        return Base64.getEncoder().encodeToString(key);
+    }
+
+    boolean isBinary() {
+        return binaryTopic != null;
+    }
+}

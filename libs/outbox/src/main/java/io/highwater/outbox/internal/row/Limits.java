@@ -1,0 +1,66 @@
+package io.highwater.outbox.internal.row;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataIntegrityViolationException;
+
+/// The constraints of the outbox table, checked before the insert. PostgreSQL would name no size, and would quote the
+/// row in its error and its log. A violation is a [DataIntegrityViolationException], as it is from the database.
+public final class Limits {
+    static final int MAX_KEY_CHARS = 256;
+
+    /// With the largest headers, a record stays below the broker's default limit.
+    private static final int MAX_PAYLOAD_BYTES = 900_000;
+
+    private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
+    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]+");
+
+    private Limits() {}
+
+    /// @param type the message's, for the error
+    public static void requirePayload(String json, String type) {
+        if (json.length() > MAX_PAYLOAD_BYTES / MAX_UTF8_BYTES_PER_CHAR) {
+            requirePayload(json.getBytes(UTF_8), type);
+        }
+    }
+
+    static void requirePayload(byte[] value, String type) {
+        requireBytes("payload of " + type, value, MAX_PAYLOAD_BYTES);
+    }
+
+    static void requireTopic(String topic) {
+        requireText("topic", topic, 249);
+        if (!TOPIC.matcher(topic).matches()) {
+            throw new DataIntegrityViolationException(
+                    "the topic '%s' has other characters than A-Z, a-z, 0-9, '.', '_' and '-'".formatted(topic));
+        }
+    }
+
+    static void requireBytes(String what, byte[] value, int maxBytes) {
+        requireAtMost(what, value.length, maxBytes, "bytes");
+    }
+
+    /// As [#requireChars], and not empty.
+    static void requireText(String what, String value, int maxChars) {
+        if (value.isEmpty()) {
+            throw new DataIntegrityViolationException("the %s is empty".formatted(what));
+        }
+        requireChars(what, value, maxChars);
+    }
+
+    static void requireChars(String what, @Nullable String value, int maxChars) {
+        if (value != null && value.length() > maxChars) {
+            requireAtMost(what, value.codePointCount(0, value.length()), maxChars, "characters");
+        }
+    }
+
+    private static void requireAtMost(String what, int size, int max, String unit) {
+        if (size > max) {
+            throw new DataIntegrityViolationException(
+                    String.format(Locale.ROOT, "the %s has %d %s, but the outbox allows %d", what, size, unit, max));
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.highwater.outbox.internal.row;
+
+import org.jspecify.annotations.Nullable;
+
+/// A row that the outbox table accepts. See [Limits] for the error.
+///
+/// @param headers the application's and the serializer's, as JSON
+public record Row(
+        String id,
+        Content content,
+        String type,
+        String subject,
+        @Nullable String traceparent,
+        @Nullable String tracestate,
+        @Nullable String correlationId,
+        @Nullable String causationId,
+        @Nullable String headers) {
+    /// The type of a tombstone that was given none. Listeners do not choose a handler by it.
+    public static final String TOMBSTONE_TYPE = "io.highwater.tombstone";
+
+    public Row {
+        Limits.requireText("type", type, 128);
+        Limits.requireChars("subject", subject, Limits.MAX_KEY_CHARS);
+        Limits.requireChars("traceparent", traceparent, 64);
+        Limits.requireChars("correlation id", correlationId, 128);
+        Limits.requireChars("causation id", causationId, 128);
+    }
+}

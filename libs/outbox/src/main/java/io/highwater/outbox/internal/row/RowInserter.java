@@ -1,0 +1,117 @@
+package io.highwater.outbox.internal.row;
+
+import static java.util.stream.Collectors.joining;
+
+import io.highwater.outbox.schema.OutboxTable;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.SqlParameterValue;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Inserts any number of rows with one statement. The statement names the columns of later scripts only if a row needs
+/// them, so a table without those takes all other rows.
+///
+/// Thread-safety: any thread.
+public final class RowInserter {
+    private static final String UNDEFINED_COLUMN = "42703";
+
+    private static final String INSERT_ALL = """
+        INSERT INTO outbox_event (id, source, %1$s)
+        SELECT id::uuid, ?, %1$s FROM unnest(?, %2$s) AS message (id, %1$s)\
+        """;
+
+    /// The usual case. PostgreSQL takes half as long again to unnest arrays of one element.
+    private static final String INSERT_ONE = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)";
+
+    private static final List<Column> USUAL = List.of(
+            new Column("topic", row -> row.content().topic()),
+            new Column("message_key", row -> row.content().key()),
+            new Column("payload", row -> row.content().payload()),
+            new Column("type", Row::type),
+            new Column("subject", Row::subject),
+            new Column("traceparent", Row::traceparent),
+            new Column("tracestate", Row::tracestate),
+            new Column("correlation_id", Row::correlationId),
+            new Column("causation_id", Row::causationId));
+
+    private static final Column HEADERS = new Column("headers", Row::headers);
+
+    private static final List<Column> BINARY = List.of(
+            new Column("binary_topic", row -> row.content().binaryTopic()),
+            new Column("binary_key", row -> row.content().binaryKey()),
+            new Column("binary_content_type", row -> row.content().binaryContentType()));
+
+    private final JdbcClient jdbc;
+    private final Tables tables;
+    private final String source;
+    private final Map<Shape, Insert> inserts = new ConcurrentHashMap<>();
+
+    private record Column(String name, Function<Row, @Nullable String> value) {}
+
+    private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {}
+
+    /// @param columns its parameters after the source and the id
+    private record Insert(String sql, List<Column> columns) {}
+
+    /// @param source the producer's name in every row
+    public RowInserter(JdbcClient jdbc, Tables tables, String source) {
+        this.jdbc = jdbc;
+        this.tables = tables;
+        this.source = source;
+    }
+
+    /// @throws SetupException if a row is binary, and the table lacks the columns for it
+    public void insert(List<Row> rows) {
+        var shape = new Shape(
+                rows.size() == 1,
+                rows.stream().anyMatch(row -> row.headers() != null),
+                rows.stream().anyMatch(row -> row.content().isBinary()));
+        var insert = inserts.computeIfAbsent(shape, this::insertOf);
+        var parameters = new ArrayList<Object>(List.of(source, parameter(rows, Row::id)));
+        insert.columns().forEach(column -> parameters.add(parameter(rows, column.value())));
+        try {
+            jdbc.sql(insert.sql()).params(parameters).update();
+        } catch (BadSqlGrammarException e) {
+            if (shape.isBinary()
+                    && e.getCause() instanceof SQLException sql
+                    && UNDEFINED_COLUMN.equals(sql.getSQLState())) {
+                throw new SetupException(
+                        "The outbox takes only JSON with a text key until its owner has applied the scripts up to %s."
+                                .formatted(OutboxTable.SCHEMA.scripts().get(2)),
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private Insert insertOf(Shape shape) {
+        var columns = new ArrayList<>(USUAL);
+        if (shape.hasHeaders()) {
+            columns.add(HEADERS);
+        }
+        if (shape.isBinary()) {
+            columns.addAll(BINARY);
+        }
+        var names = columns.stream().map(Column::name).collect(joining(", "));
+        var placeholders = String.join(", ", Collections.nCopies(columns.size(), "?"));
+        var sql = shape.isSingle() ? INSERT_ONE : INSERT_ALL;
+        return new Insert(tables.in(sql.formatted(names, placeholders)), List.copyOf(columns));
+    }
+
+    /// For a null without a type, Spring would ask the driver for its metadata.
+    private static Object parameter(List<Row> rows, Function<Row, @Nullable String> value) {
+        return rows.size() == 1
+                ? new SqlParameterValue(Types.VARCHAR, value.apply(rows.getFirst()))
+                : rows.stream().map(value).toArray(String[]::new);
+    }
+}

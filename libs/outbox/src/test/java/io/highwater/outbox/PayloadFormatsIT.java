@@ -1,0 +1,286 @@
+package io.highwater.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.transaction.TransactionGuard;
+import io.highwater.testing.TestDatabase;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.LongSerializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The rows of messages that are not JSON with a text key, and the limits of all messages.
+@SpringBootTest(classes = TestApplication.class)
+class PayloadFormatsIT {
+    static {
+        TestDatabase.useForServices();
+    }
+
+    private static final byte[] NO_TEXT = {0, -1, -2};
+
+    @Autowired
+    private TransactionTemplate transactions;
+
+    @Autowired
+    private TransactionGuard guard;
+
+    @Autowired
+    private JdbcClient jdbc;
+
+    @MessageType("Noted.v1")
+    record Noted(String text) {}
+
+    @Test
+    void bytesAreStoredInAFormThatNoOlderRelaySends() {
+        assertThat(append(OutboxMessage.of("scans", "p-1", NO_TEXT)))
+                .containsEntry("topic", null)
+                .containsEntry("binary_topic", "scans")
+                .containsEntry("message_key", "p-1")
+                .containsEntry("payload", "AP/+")
+                .containsEntry("type", "io.highwater.bytes")
+                .containsEntry("binary_content_type", "application/octet-stream")
+                .containsEntry("headers", null);
+    }
+
+    @Test
+    void anEmptyValueIsNoTombstone() {
+        assertThat(append(OutboxMessage.of("scans", "p-1", new byte[0])))
+                .containsEntry("payload", "")
+                .containsEntry("binary_content_type", "application/octet-stream");
+        assertThat(append(OutboxMessage.tombstone("scans", "p-1")))
+                .containsEntry("payload", "")
+                .containsEntry("binary_content_type", null)
+                .containsEntry("type", "io.highwater.tombstone");
+    }
+
+    @Test
+    void aKeyHasOneFormHoweverItIsGiven() {
+        var message = OutboxMessage.of("scans", new Noted("hello"));
+
+        assertThat(append(message))
+                .containsEntry("message_key", null)
+                .containsEntry("binary_key", null)
+                .containsEntry("binary_content_type", "application/json")
+                .containsEntry("type", "Noted.v1");
+        assertThat(append(message.withKey("pä".getBytes(UTF_8))))
+                .containsEntry("message_key", "pä")
+                .containsEntry("binary_key", null);
+        assertThat(append(message.withKey(new byte[0]))).containsEntry("binary_key", "");
+        assertThat(append(OutboxMessage.tombstone("scans", NO_TEXT)))
+                .containsEntry("message_key", null)
+                .containsEntry("binary_key", "AP/+");
+    }
+
+    @Test
+    void theSerializerOfTheTopicGoesFirstAndThenThatOfTheClosestClass() {
+        var serializers = new OutboxSerializer[] {
+            OutboxSerializer.forClass(Number.class, (_, _) -> NO_TEXT, "number"),
+            OutboxSerializer.forClass(Long.class, new LongSerializer(), "long"),
+            OutboxSerializer.forTopics(List.of("secret"), (_, _) -> NO_TEXT, "topic")
+        };
+
+        assertThat(Stream.of(
+                                OutboxMessage.of("scans", "k", 1),
+                                OutboxMessage.of("scans", "k", 1L),
+                                OutboxMessage.of("secret", "k", 1L),
+                                OutboxMessage.of("secret", "k", new byte[1]),
+                                OutboxMessage.of("secret", "k", new Noted("")),
+                                OutboxMessage.tombstone("secret", "k"),
+                                OutboxMessage.of("scans", "k", new Noted("")))
+                        .map(message -> append(message, serializers))
+                        .map(row -> row.get("type") + " " + row.get("binary_content_type")))
+                .containsExactly(
+                        "java.lang.Integer number",
+                        "java.lang.Long long",
+                        "java.lang.Long topic",
+                        "io.highwater.bytes topic",
+                        "Noted.v1 topic",
+                        "io.highwater.tombstone null",
+                        "Noted.v1 null");
+    }
+
+    @Test
+    void twoSerializersForOneTopicAreRefused() {
+        var serializer = OutboxSerializer.forTopics(List.of("scans"), new LongSerializer(), "long");
+
+        assertThatThrownBy(() -> outboxWith(serializer, serializer))
+                .isInstanceOf(SetupException.class)
+                .hasMessageContaining("the topic scans");
+    }
+
+    @Test
+    void aSerializerReadsAndChangesTheHeaders() {
+        var serializer = changing(
+                (headers, text) -> headers.add("seen", headers.lastHeader("own").value())
+                        .remove("own")
+                        .add("twice", NO_TEXT)
+                        .add("twice", null)
+                        .add("content-type", text.getBytes(UTF_8))
+                        .add("ce_type", text.getBytes(UTF_8)));
+        var message = OutboxMessage.of("scans", "k", "text/x").withHeader("own", new byte[] {1});
+
+        assertThat(append(message, serializer))
+                .containsEntry("headers", "{\"seen\":{\"base64\":[\"AQ==\"]},\"twice\":{\"base64\":[\"AP/+\",null]}}")
+                .containsEntry("binary_content_type", "text/x")
+                .containsEntry("type", "text/x");
+        assertThat(append(message.withType("Own.v1").withContentType("text/own"), serializer))
+                .containsEntry("binary_content_type", "text/own")
+                .containsEntry("type", "Own.v1");
+    }
+
+    @Test
+    void aSerializerThatFailsStoresNothingEvenIfTheTransactionGoesOn() {
+        var failure = new SerializationException("the registry is down");
+        var outbox = outboxWith(
+                OutboxSerializer.forTopics(List.of("failing-longs"), new LongSerializer(), "long"),
+                changing((headers, name) -> headers.add(name, NO_TEXT)),
+                OutboxSerializer.forClass(
+                        Long.class,
+                        (_, _) -> {
+                            throw failure;
+                        },
+                        "long"));
+
+        transactions.executeWithoutResult(_ -> {
+            assertThatThrownBy(() -> outbox.append("failing", "k", 1L)).isSameAs(failure);
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> outbox.append("failing-longs", "k", "text"))
+                    .withMessageContaining("LongSerializer cannot write a java.lang.String");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> outbox.append("failing", "k", "ce_id"))
+                    .withMessageContaining("ce_id is set by the outbox");
+        });
+
+        assertThat(jdbc.sql("SELECT id FROM outbox_event WHERE binary_topic LIKE 'failing%'")
+                        .query()
+                        .listOfRows())
+                .isEmpty();
+    }
+
+    @Test
+    void aBatchKeepsTheOrderOfBothForms() {
+        var outbox = outboxWith();
+
+        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
+            outbox.append("batch", "mixed", new Noted("first"));
+            outbox.append(OutboxMessage.tombstone("batch", "mixed").withHeader("why", "closed"));
+            outbox.append("batch", "mixed", NO_TEXT);
+        }));
+
+        assertThat(jdbc.sql("SELECT payload FROM outbox_event WHERE message_key = 'mixed' ORDER BY created_at, ctid")
+                        .query(String.class)
+                        .list())
+                .containsExactly("{\"text\":\"first\"}", "", "AP/+");
+    }
+
+    @Test
+    void theLargestValuesFit() {
+        var key = new byte[768];
+        var row = append(OutboxMessage.of("t".repeat(249), new byte[900_000])
+                .withKey(key)
+                .withSubject("😀".repeat(256))
+                .withType("t".repeat(128))
+                .withContentType("c".repeat(255)));
+
+        assertThat(Base64.getDecoder().decode((String) row.get("payload"))).hasSize(900_000);
+        assertThat(Base64.getDecoder().decode((String) row.get("binary_key"))).isEqualTo(key);
+    }
+
+    static Stream<Arguments> refusals() {
+        var secret = new Noted("confidential");
+        var message = OutboxMessage.of("scans", "k", secret);
+        return Stream.of(
+                arguments(
+                        "payload of Noted.v1 has 900023 bytes, but the outbox allows 900000",
+                        OutboxMessage.of("scans", "k", new Noted("confidential" + "€".repeat(300_000)))),
+                arguments(
+                        "has 900001 bytes, but the outbox allows 900000",
+                        OutboxMessage.of("scans", "k", new byte[900_001])),
+                arguments("key has 257 characters", OutboxMessage.of("scans", "k".repeat(257), secret)),
+                arguments("key has 769 bytes, but the outbox allows 768", message.withKey(new byte[769])),
+                arguments("OutboxMessage.of(topic, payload)", OutboxMessage.of("scans", "", secret)),
+                arguments("OutboxMessage.of(topic, payload)", OutboxMessage.of("scans", null, NO_TEXT)),
+                arguments("OutboxMessage.tombstone", OutboxMessage.of("scans", "k", null)),
+                arguments("topic has 250 characters", OutboxMessage.of("t".repeat(250), "k", secret)),
+                arguments("topic 'a b' has other", OutboxMessage.of("a b", "k", secret)),
+                arguments("topic 'a b' has other", OutboxMessage.tombstone("a b", "k")),
+                arguments("type has 129 characters", message.withType("t".repeat(129))),
+                arguments("type is empty", message.withType("")),
+                arguments("content type has 256 characters", message.withContentType("c".repeat(256))),
+                arguments("subject has 257 characters", message.withSubject("s".repeat(257))),
+                arguments("correlation id has 129 characters", message.withCorrelationId("c".repeat(129))),
+                arguments("causation id has 129 characters", message.withCausationId("c".repeat(129))),
+                arguments("traceparent has 65 characters", message.withTraceparent("t".repeat(65))),
+                arguments("headers have 40019 bytes", message.withHeader("a", new byte[30_000])));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("refusals")
+    void aRefusalNamesTheLimitAndTheSizeButNoContent(String reason, OutboxMessage message) {
+        assertThatThrownBy(() -> append(message))
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("confidential")
+                .hasNoCause();
+    }
+
+    /// For the class `String`.
+    private static OutboxSerializer changing(BiConsumer<Headers, String> change) {
+        var serializer = new Serializer<String>() {
+            @Override
+            public byte[] serialize(String topic, String text) {
+                return text.getBytes(UTF_8);
+            }
+
+            @Override
+            public byte[] serialize(String topic, Headers headers, String text) {
+                change.accept(headers, text);
+                return serialize(topic, text);
+            }
+        };
+        return OutboxSerializer.forClass(String.class, serializer, "text/plain");
+    }
+
+    private Outbox outboxWith(OutboxSerializer... serializers) {
+        return new JdbcOutbox(
+                jdbc,
+                Tables.DEFAULT,
+                guard,
+                new PayloadWriter(JsonMapper.shared()),
+                Arrays.asList(serializers),
+                TraceContext.NONE,
+                "/formats",
+                Clock.systemUTC());
+    }
+
+    private Map<String, Object> append(OutboxMessage message, OutboxSerializer... serializers) {
+        UUID id = transactions.execute(_ -> outboxWith(serializers).append(message));
+        return jdbc.sql("SELECT * FROM outbox_event WHERE id = ?")
+                .param(id)
+                .query()
+                .singleRow();
+    }
+}
