@@ -258,6 +258,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>highwater-outbox-router</artifactId>
+        <version>${revision}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>service-catalog</artifactId>
         <version>${revision}</version>
       </dependency>

@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>highwater-outbox-router</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>service-catalog</artifactId>
     </dependency>
     <dependency>

@@ -24,6 +24,7 @@
     <module>listeners</module>
     <module>message-type</module>
     <module>outbox</module>
+    <module>outbox-router</module>
     <module>outbox-starter</module>
     <module>rest-access</module>
     <module>saga</module>

@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
+        <artifactId>highwater-outbox-router</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.highwater</groupId>
         <artifactId>service-catalog</artifactId>
         <version>${project.version}</version>
       </dependency>

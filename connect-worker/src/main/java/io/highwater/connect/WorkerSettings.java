@@ -105,7 +105,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         source.put("database.dbname", database);
         source.put("slot.name", "connect_%s_%s".formatted(mode, database));
         source.put("topic.prefix", mode + "-" + database);
-        source.put("transforms.outbox.route.topic.replacement", topicPrefix + "${routedByValue}");
+        source.put("transforms.outbox.topic.prefix", topicPrefix);
         // References, so that the password is neither in a topic nor in an answer of the REST API.
         if (secrets.containsKey(DATABASE_PASSWORD)) {
             source.put("database.password", "${file:%s:%s}".formatted(secretsFile(environment), DATABASE_PASSWORD));

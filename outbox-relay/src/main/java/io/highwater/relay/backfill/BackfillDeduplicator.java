@@ -1,6 +1,6 @@
 package io.highwater.relay.backfill;
 
-import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -44,8 +44,11 @@ final class BackfillDeduplicator implements AutoCloseable {
     boolean contains(OutboxRow row) {
         var topic = row.topic();
         var wholeSince = wholeAfter.computeIfAbsent(topic, _ -> open(topic, row.created()));
-        var key = RecordWindow.digest(topic, row.key());
         var found = window.take(topic, row.id(), row.created()).orElse(null);
+        if (row.orderingKey().isEmpty()) {
+            return found != null;
+        }
+        var key = RecordWindow.digest(topic, row.orderingKey().get());
         if (found == null) {
             if (!row.created().isAfter(wholeSince) || !window.hasSeenAllOf(topic)) {
                 raiseBarrier(key, Long.MAX_VALUE);

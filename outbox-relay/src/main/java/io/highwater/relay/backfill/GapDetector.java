@@ -112,11 +112,15 @@ public final class GapDetector implements AutoCloseable {
 
     /// With the later rows of their keys, which may have to follow them once more.
     private String unprovedRows(long sentBelowXid) {
+        var topicAndKey = table.hasBinaryRows()
+                ? "coalesce(o.topic, o.binary_topic), coalesce(o.message_key, o.binary_key)"
+                : "o.topic, o.message_key";
         return """
-            SELECT o.* FROM %1$s o LEFT JOIN (SELECT topic, message_key, min(created_at) AS since FROM %1$s
-                WHERE age(xmin) <= age('%2$s'::xid) GROUP BY topic, message_key) unproved USING (topic, message_key)
+            SELECT o.* FROM %1$s o LEFT JOIN (SELECT %3$s, min(created_at) FROM %1$s o
+                    WHERE age(xmin) <= age('%2$s'::xid) GROUP BY 1, 2) unproved (topic, key, since)
+                ON (%3$s) = (unproved.topic, unproved.key)
             WHERE age(o.xmin) <= age('%2$s'::xid) OR o.created_at >= unproved.since\
-            """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL);
+            """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL, topicAndKey);
     }
 
     /// Leaves out the rows of a backfill that are in their topics.

@@ -2,13 +2,17 @@ package io.highwater.relay.forwarding;
 
 import io.debezium.engine.DebeziumEngine;
 import io.debezium.engine.RecordChangeEvent;
+import io.highwater.router.internal.BinaryColumns;
+import io.highwater.router.internal.OutboxRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -39,6 +43,9 @@ public final class BatchForwarder implements Forwarder {
     private final ForwardingTimeouts timeouts;
     private final OutboxEventRouter router;
 
+    /// Each has taken a record without a key in this run.
+    private final Set<String> topicsThatNeedNoKey = new HashSet<>();
+
     public BatchForwarder(
             Producer<byte[], byte[]> producer,
             OutboxEventRouter router,
@@ -67,6 +74,31 @@ public final class BatchForwarder implements Forwarder {
         var mappings =
                 events.stream().map(event -> router.route(event.record())).toList();
         announce(mappings);
+        var from = 0;
+        for (var i = 0; i < mappings.size(); i++) {
+            if (mustGoAlone(mappings.get(i))) {
+                forward(mappings.subList(from, i), events.subList(from, i), committer);
+                forward(mappings.subList(i, i + 1), events.subList(i, i + 1), committer);
+                from = i + 1;
+            }
+        }
+        forward(mappings.subList(from, mappings.size()), events.subList(from, events.size()), committer);
+        committer.markBatchFinished();
+        listener.settled();
+    }
+
+    /// A compacted topic refuses a record without a key, and with it the other records of the producer's batch.
+    private boolean mustGoAlone(RoutingResult mapping) {
+        return mapping instanceof RoutingResult.Forward(var _, var record)
+                && record.key() == null
+                && !topicsThatNeedNoKey.contains(record.topic());
+    }
+
+    private void forward(
+            List<RoutingResult> mappings,
+            List<RecordChangeEvent<SourceRecord>> events,
+            DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
+            throws InterruptedException {
         var deliveries = new ArrayList<Optional<Delivery>>(mappings.size());
         for (var mapping : mappings) {
             deliveries.add(start(mapping));
@@ -77,8 +109,6 @@ public final class BatchForwarder implements Forwarder {
             }
             committer.markProcessed(events.get(i));
         }
-        committer.markBatchFinished();
-        listener.settled();
     }
 
     private void announce(List<RoutingResult> mappings) {
@@ -138,11 +168,15 @@ public final class BatchForwarder implements Forwarder {
 
     private static ForwardingFailedException notAboutTheRow(Map<String, String> row, Throwable cause) {
         return new ForwardingFailedException(
-                "the producer failed at row %s for topic %s: %s".formatted(row.get("id"), row.get("topic"), cause),
+                "the producer failed at row %s for topic %s: %s"
+                        .formatted(row.get("id"), BinaryColumns.topicOf(row), cause),
                 cause);
     }
 
     private void sent(OutboxRow row, RecordMetadata metadata) {
+        if (row.orderingKey().isEmpty()) {
+            topicsThatNeedNoKey.add(row.topic());
+        }
         listener.sent(row);
         RowLogger.forwarded(row, metadata);
     }

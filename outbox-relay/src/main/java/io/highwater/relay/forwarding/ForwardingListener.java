@@ -1,5 +1,6 @@
 package io.highwater.relay.forwarding;
 
+import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
 
 /// Is told what happened to the rows of one source. Called on the engine's thread.

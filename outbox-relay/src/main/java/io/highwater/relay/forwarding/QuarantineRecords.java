@@ -2,9 +2,12 @@ package io.highwater.relay.forwarding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.router.internal.BinaryColumns;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -12,7 +15,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 /// The records of the quarantine topic: the row as far as it could be read, and why it was refused.
 ///
 /// Headers: `hw_reason`, `hw_detail`, `hw_relay_source`, `hw_payload_bytes`, `hw_payload_truncated` and
-/// `hw_columns_truncated` (only when cut), and every other column as `hw_column_<name>`. The row itself stays in its
+/// `hw_columns_truncated` (only when cut), and every other column as `hw_column_<name>`. The value is the payload. That
+/// of a binary row is decoded, so that the largest fits, and `hw_payload_decoded` says so. The row itself stays in its
 /// table until its partition is dropped.
 public final class QuarantineRecords {
     public static final String REASON = "hw_reason";
@@ -20,6 +24,7 @@ public final class QuarantineRecords {
     public static final String SOURCE = "hw_relay_source";
     public static final String COLUMN = "hw_column_";
 
+    private static final String PAYLOAD_DECODED = "hw_payload_decoded";
     private static final String PAYLOAD_TRUNCATED = "hw_payload_truncated";
     private static final String COLUMNS_TRUNCATED = "hw_columns_truncated";
 
@@ -58,7 +63,9 @@ public final class QuarantineRecords {
     }
 
     private ProducerRecord<byte[], byte[]> record(QuarantineCause refusal, int maxPayloadBytes) {
-        var payload = refusal.columns().getOrDefault("payload", "").getBytes(UTF_8);
+        var text = refusal.columns().getOrDefault("payload", "");
+        var decoded = BinaryColumns.of(refusal.columns()).flatMap(_ -> BinaryColumns.decode(text));
+        var payload = decoded.orElseGet(() -> text.getBytes(UTF_8));
         var kept = cut(payload, maxPayloadBytes);
         var key = cut(refusal.columns().getOrDefault("id", source).getBytes(UTF_8), MAX_HEADER_BYTES);
         var record = new ProducerRecord<>(topic, key, kept);
@@ -66,6 +73,7 @@ public final class QuarantineRecords {
         add(record, DETAIL, refusal.detail());
         add(record, SOURCE, source);
         add(record, "hw_payload_bytes", Integer.toString(payload.length));
+        decoded.ifPresent(_ -> add(record, PAYLOAD_DECODED, "true"));
         if (kept.length < payload.length) {
             add(record, PAYLOAD_TRUNCATED, "true");
         }
@@ -78,17 +86,24 @@ public final class QuarantineRecords {
 
     /// The columns of the row in a record of the quarantine; empty if one of them was cut.
     public static Optional<Map<String, String>> wholeColumns(ConsumerRecord<byte[], byte[]> record) {
+        var headers = record.headers();
+        return headers.lastHeader(PAYLOAD_TRUNCATED) == null && headers.lastHeader(COLUMNS_TRUNCATED) == null
+                ? Optional.of(columns(record))
+                : Optional.empty();
+    }
+
+    /// The columns of the row in a record of the quarantine, as far as it has them.
+    public static Map<String, String> columns(ConsumerRecord<byte[], byte[]> record) {
         var columns = new HashMap<String, String>();
         for (var header : record.headers()) {
-            if (header.key().equals(PAYLOAD_TRUNCATED) || header.key().equals(COLUMNS_TRUNCATED)) {
-                return Optional.empty();
-            }
             if (header.key().startsWith(COLUMN) && header.value() != null) {
                 columns.put(header.key().substring(COLUMN.length()), new String(header.value(), UTF_8));
             }
         }
-        columns.put("payload", record.value() == null ? "" : new String(record.value(), UTF_8));
-        return Optional.of(columns);
+        var value = Objects.requireNonNullElse(record.value(), new byte[0]);
+        var isDecoded = record.headers().lastHeader(PAYLOAD_DECODED) != null;
+        columns.put("payload", isDecoded ? Base64.getEncoder().encodeToString(value) : new String(value, UTF_8));
+        return columns;
     }
 
     private static void addColumn(

@@ -1,5 +1,6 @@
 package io.highwater.relay.forwarding;
 
+import io.highwater.router.internal.OutboxRow;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /// What becomes of one change event.

@@ -1,5 +1,7 @@
 package io.highwater.relay.forwarding;
 
+import io.highwater.router.internal.BinaryColumns;
+import io.highwater.router.internal.OutboxRow;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +29,12 @@ final class RowLogger {
                 .addKeyValue("reason", refusal.reason())
                 .addKeyValue("detail", refusal.detail())
                 .addKeyValue("id", refusal.columns().get("id"))
-                .addKeyValue("topic", refusal.columns().get("topic"))
+                .addKeyValue("topic", BinaryColumns.topicOf(refusal.columns()))
                 .addKeyValue("type", refusal.columns().get("type"))
                 .log(
                         "the outbox row {} cannot be sent to {} and goes to quarantine: {}, {}",
                         refusal.columns().get("id"),
-                        refusal.columns().get("topic"),
+                        BinaryColumns.topicOf(refusal.columns()),
                         refusal.reason(),
                         refusal.detail());
     }

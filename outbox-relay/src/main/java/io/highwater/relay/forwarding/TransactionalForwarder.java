@@ -2,6 +2,7 @@ package io.highwater.relay.forwarding;
 
 import io.debezium.engine.DebeziumEngine;
 import io.debezium.engine.RecordChangeEvent;
+import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

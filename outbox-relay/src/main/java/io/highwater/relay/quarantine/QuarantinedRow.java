@@ -3,6 +3,7 @@ package io.highwater.relay.quarantine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.relay.forwarding.QuarantineRecords;
+import io.highwater.router.internal.BinaryColumns;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -14,24 +15,36 @@ import org.jspecify.annotations.Nullable;
 /// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL. It has a
 ///               suffix if a row of another source or topic came first with this id
 /// @param source the relay's name for its database
+/// @param key    in Base64 if it is no text
 /// @param reason a [io.highwater.relay.forwarding.QuarantineCause.Reason], a colon and the details
 /// @param at     when it was quarantined
+/// @param payload of a binary row, `tombstone` or its content type and its bytes in Base64
 public record QuarantinedRow(
         String id, String source, String topic, String key, String type, String reason, Instant at, String payload) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,128}");
     private static final int MOST_CHARACTERS = 256;
 
     static QuarantinedRow of(ConsumerRecord<byte[], byte[]> record) {
-        var id = header(record, QuarantineRecords.COLUMN + "id");
+        var columns = QuarantineRecords.columns(record);
+        var binary = BinaryColumns.of(columns);
+        var id = columns.getOrDefault("id", "");
+        var payload = columns.getOrDefault("payload", "");
         return new QuarantinedRow(
                 ID.matcher(id).matches() ? id : "record-%s-%s".formatted(record.partition(), record.offset()),
                 header(record, QuarantineRecords.SOURCE),
-                header(record, QuarantineRecords.COLUMN + "topic"),
-                header(record, QuarantineRecords.COLUMN + "message_key"),
-                header(record, QuarantineRecords.COLUMN + "type"),
+                shorten(BinaryColumns.topicOf(columns)),
+                shorten(binary.map(BinaryColumns::key).orElse(columns.get("message_key"))),
+                shorten(columns.get("type")),
                 header(record, QuarantineRecords.REASON) + ": " + header(record, QuarantineRecords.DETAIL),
                 Instant.ofEpochMilli(record.timestamp()),
-                record.value() == null ? "" : shorten(record.value()));
+                shorten(binary.map(row -> describe(row, payload)).orElse(payload)));
+    }
+
+    private static String describe(BinaryColumns row, String base64) {
+        if (row.contentType() == null) {
+            return base64.isEmpty() ? "tombstone" : base64;
+        }
+        return row.contentType() + " in Base64: " + base64;
     }
 
     boolean goes(@Nullable String fromSource, String toTopic) {
@@ -46,11 +59,13 @@ public record QuarantinedRow(
 
     private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
         var header = record.headers().lastHeader(name);
-        return header == null || header.value() == null ? "" : shorten(header.value());
+        return header == null || header.value() == null ? "" : shorten(new String(header.value(), UTF_8));
     }
 
-    private static String shorten(byte[] bytes) {
-        var text = new String(bytes, UTF_8);
+    private static String shorten(@Nullable String text) {
+        if (text == null) {
+            return "";
+        }
         return text.codePointCount(0, text.length()) <= MOST_CHARACTERS
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, MOST_CHARACTERS)) + "…";

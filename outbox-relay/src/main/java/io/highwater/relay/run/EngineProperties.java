@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /// The Debezium settings of one source. What is not said here is Debezium's default.
 final class EngineProperties {
-    private static final int WIDEST_ROW_BYTES = 900_000;
+    /// The largest payload in Base64.
+    private static final int WIDEST_ROW_BYTES = 1_200_000;
 
     private EngineProperties() {}
 

@@ -8,16 +8,19 @@ import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
 public record Prerequisites(Source source, Connection connection) {
-    /// Columns of the application's own may be left out. Through JSON, because PostgreSQL 14 has no
-    /// `prqual` or `prattrs`.
+    /// Columns of the application's own may be left out, and so may those of binary rows if `binary_topic` is, without
+    /// which such rows are quarantined. Through JSON, because PostgreSQL 14 has no `prqual` or `prattrs`.
     private static final String LEAVES_OUT = """
         SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid
         WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (
             SELECT FROM pg_attribute WHERE attrelid = prrelid
                 AND NOT nullif(to_jsonb(r) -> 'prattrs', 'null') @> to_jsonb(attnum)
                 AND (attname <> 'headers' OR atttypid IN ('text'::regtype, 'varchar'::regtype))
+                AND (attname NOT LIKE 'binary%' OR to_jsonb(r) -> 'prattrs' @> (SELECT to_jsonb(attnum)
+                    FROM pg_attribute WHERE attrelid = prrelid AND attname = 'binary_topic'))
                 AND attname IN ('id', 'topic', 'message_key', 'type', 'source', 'subject', 'payload', 'created_at',
-                    'traceparent', 'tracestate', 'correlation_id', 'causation_id', 'headers')))\
+                    'traceparent', 'tracestate', 'correlation_id', 'causation_id', 'headers', 'binary_key',
+                    'binary_content_type')))\
         """;
 
     /// Unless a policy shows this role every row, and none restricts that.

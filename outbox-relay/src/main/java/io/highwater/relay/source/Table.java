@@ -8,9 +8,11 @@ import java.util.Optional;
 /// An outbox table as PostgreSQL's catalog spells it.
 ///
 /// @param sql schema and name, quoted where a statement needs that
-public record Table(long oid, String schema, String name, String sql) {
+/// @param hasBinaryRows whether it has the columns for them
+public record Table(long oid, String schema, String name, String sql, boolean hasBinaryRows) {
     private static final String FIND = """
-        SELECT c.oid::bigint, nspname, relname, format('%I.%I', nspname, relname)
+        SELECT c.oid::bigint, nspname, relname, format('%I.%I', nspname, relname),
+            ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = c.oid) @> '{binary_topic,binary_key}'
         FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, (SELECT ?::text) AS given (setting),
             unnest(ARRAY[nspname || '.', '"' || replace(nspname, '"', '""') || '".',
                 CASE nspname WHEN 'public' THEN '' END]) AS prefix,
@@ -27,7 +29,12 @@ public record Table(long oid, String schema, String name, String sql) {
             statement.setString(1, setting);
             try (var row = statement.executeQuery()) {
                 return row.next()
-                        ? Optional.of(new Table(row.getLong(1), row.getString(2), row.getString(3), row.getString(4)))
+                        ? Optional.of(new Table(
+                                row.getLong(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getString(4),
+                                row.getBoolean(5)))
                         : Optional.empty();
             }
         }

@@ -1,6 +1,6 @@
 package io.highwater.relay.supervision;
 
-import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.router.internal.OutboxRow;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;

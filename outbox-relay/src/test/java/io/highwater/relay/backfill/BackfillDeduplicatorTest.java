@@ -2,7 +2,7 @@ package io.highwater.relay.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,6 +103,7 @@ class BackfillDeduplicatorTest {
                         null,
                         "{}",
                         Instant.ofEpochSecond(n),
+                        null,
                         null,
                         null,
                         null,

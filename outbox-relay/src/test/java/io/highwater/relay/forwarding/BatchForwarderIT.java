@@ -8,6 +8,7 @@ import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,12 +89,33 @@ class BatchForwarderIT {
         assertThat(end.get().offset()).isOne();
     }
 
+    /// The broker refuses the producer's whole batch for one such record.
+    @Test
+    void aRowWithoutAKeyForACompactedTopicIsQuarantinedAlone() throws Exception {
+        create("compacted", Map.of("cleanup.policy", "compact"));
+        create("keyless_quarantine", Map.of());
+        var events = new ArrayList<>(rows("compacted", "{}", "{}"));
+        events.add(1, () -> OutboxEvents.inserted(OutboxEvents.binaryRow("compacted")));
+        try (var producer = producer()) {
+            producer.partitionsFor("compacted");
+            forwarder(producer, "keyless_quarantine").handleBatch(events, confirmed);
+        }
+
+        assertThat(heard.events())
+                .containsExactly("pending", "sent", "quarantined REFUSED_BY_BROKER", "sent", "settled");
+        assertThat(confirmed.marks()).containsExactly("processed", "processed", "processed", "finished");
+    }
+
     private BatchForwarder forwarder(KafkaProducer<byte[], byte[]> producer) {
+        return forwarder(producer, "outbox_quarantine");
+    }
+
+    private BatchForwarder forwarder(KafkaProducer<byte[], byte[]> producer, String quarantine) {
         return new BatchForwarder(
                 producer,
                 new OutboxEventRouter(_ -> false),
                 topic -> exists(topic) ? TopicLookup.Presence.PRESENT : TopicLookup.Presence.ABSENT,
-                new QuarantineRecords("outbox_quarantine", "orders"),
+                new QuarantineRecords(quarantine, "orders"),
                 heard,
                 new ForwardingTimeouts(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMillis(100)));
     }
@@ -103,6 +125,7 @@ class BatchForwarderIT {
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers(),
                 ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
                 ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
+                ProducerConfig.LINGER_MS_CONFIG, 100,
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE));
     }
 

@@ -34,6 +34,19 @@ final class OutboxEvents {
         return row;
     }
 
+    /// The bytes 0, 255 and 254, without a key.
+    static Map<String, Object> binaryRow(String topic) {
+        var row = row();
+        row.put("topic", null);
+        row.put("message_key", null);
+        row.put("subject", "");
+        row.put("payload", "AP/+");
+        row.put("binary_topic", topic);
+        row.put("binary_key", null);
+        row.put("binary_content_type", "application/avro");
+        return row;
+    }
+
     static SourceRecord inserted(Map<String, Object> columns) {
         return change("c", columns);
     }

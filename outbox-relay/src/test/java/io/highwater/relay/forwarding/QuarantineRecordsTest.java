@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,26 @@ class QuarantineRecordsTest {
 
         assertThat(record.key()).isEqualTo("orders".getBytes(UTF_8));
         assertThat(record.value()).isEmpty();
+    }
+
+    @Test
+    void theLargestBinaryRowIsKeptWhole() {
+        var columns = Map.of(
+                "binary_topic",
+                "scans",
+                "binary_key",
+                "AP/+".repeat(256),
+                "binary_content_type",
+                "application/avro",
+                "payload",
+                "AP/+".repeat(300_000));
+
+        var sent = records.record(new QuarantineCause(QuarantineCause.Reason.UNKNOWN_TOPIC, "", columns));
+
+        var stored = new ConsumerRecord<>(sent.topic(), 0, 0, sent.key(), sent.value());
+        sent.headers().forEach(stored.headers()::add);
+        assertThat(sent.value()).hasSize(900_000);
+        assertThat(QuarantineRecords.wholeColumns(stored)).contains(columns);
     }
 
     private static String header(ProducerRecord<byte[], byte[]> record, String name) {

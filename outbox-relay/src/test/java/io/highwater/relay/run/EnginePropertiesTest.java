@@ -13,11 +13,11 @@ class EnginePropertiesTest {
     @Test
     void aSnapshotFetchesNoMoreOfTheWidestRowsThanFitIntoTheMemoryOfItsSource() {
         var settings = new Binder(new MapConfigurationPropertySource(Map.of(
-                        "highwater.relay.engine-memory", "2MB", "highwater.relay.sources.shop.database", "shop")))
+                        "highwater.relay.engine-memory", "3MB", "highwater.relay.sources.shop.database", "shop")))
                 .bindOrCreate("highwater.relay", RelaySettings.class);
 
         var engine = EngineProperties.of(
-                settings.enabledSources().getFirst(), settings, new Table(1, "s", "t", "s.t"), "SELECT");
+                settings.enabledSources().getFirst(), settings, new Table(1, "s", "t", "s.t", true), "SELECT");
 
         assertThat(engine).containsEntry("snapshot.fetch.size", "2");
     }

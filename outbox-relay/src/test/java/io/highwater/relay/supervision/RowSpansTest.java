@@ -2,7 +2,7 @@ package io.highwater.relay.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.forwarding.OutboxRow;
+import io.highwater.router.internal.OutboxRow;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
@@ -65,6 +65,7 @@ class RowSpansTest {
                 WRITTEN,
                 traceparent,
                 "=,no state",
+                null,
                 null,
                 null,
                 null);

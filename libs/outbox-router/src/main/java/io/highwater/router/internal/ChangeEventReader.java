@@ -1,0 +1,70 @@
+package io.highwater.router.internal;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes the rows out of Debezium's change events of one outbox table.
+///
+/// Thread-safety: any thread.
+public final class ChangeEventReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeEventReader.class);
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    /// False for a heartbeat, for example.
+    public static boolean isChange(SourceRecord event) {
+        return event.value() instanceof Struct change && change.schema().field("op") != null;
+    }
+
+    /// Whether a snapshot has read the row, which was not streamed.
+    public static boolean isFromSnapshot(SourceRecord event) {
+        return isChange(event) && "r".equals(((Struct) event.value()).get("op"));
+    }
+
+    /// The columns that hold text, by name. Empty unless the row was created, or read by a snapshot.
+    public Optional<Map<String, String>> insertedRow(SourceRecord event) {
+        if (!isChange(event)) {
+            return Optional.empty();
+        }
+        var change = (Struct) event.value();
+        var isInsert = "c".equals(change.get("op")) || isFromSnapshot(event);
+        return isInsert && change.schema().field("after") != null && change.get("after") instanceof Struct row
+                ? Optional.of(textColumns(row))
+                : Optional.empty();
+    }
+
+    private Map<String, String> textColumns(Struct row) {
+        var columns = new LinkedHashMap<String, String>();
+        for (var field : row.schema().fields()) {
+            // A column's default must not stand in for a null, which has a meaning in a binary row.
+            if (row.getWithoutDefault(field.name()) instanceof String text) {
+                columns.put(field.name(), text);
+            }
+        }
+        dropForeignHeaders(columns, row.schema());
+        return columns;
+    }
+
+    /// Other data in that column is removed here, so that a redrive from the quarantine does not send it either.
+    private void dropForeignHeaders(Map<String, String> columns, Schema table) {
+        var value = columns.get("headers");
+        if (value == null
+                || HeaderColumn.holdsHeaders(value, table.field("headers").schema())) {
+            return;
+        }
+        columns.remove("headers");
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "rows are sent without their column headers where it is not of type text, has its default,"
+                            + " or holds no JSON object of headers: {}",
+                    table.name());
+        }
+    }
+}

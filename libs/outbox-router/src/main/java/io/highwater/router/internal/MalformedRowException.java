@@ -1,0 +1,20 @@
+package io.highwater.router.internal;
+
+/// A row that can never be sent as it is. The message is for an operator, and quotes neither key nor payload.
+public final class MalformedRowException extends Exception {
+    private final boolean isAboutTopic;
+
+    MalformedRowException(String detail) {
+        this(detail, false);
+    }
+
+    MalformedRowException(String detail, boolean isAboutTopic) {
+        super(detail, null, false, false);
+        this.isAboutTopic = isAboutTopic;
+    }
+
+    /// Whether the row names a topic that is illegal or internal.
+    public boolean isAboutTopic() {
+        return isAboutTopic;
+    }
+}
