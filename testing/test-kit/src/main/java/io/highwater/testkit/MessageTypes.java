@@ -1,6 +1,7 @@
 package io.highwater.testkit;
 
 import io.highwater.contracts.MessageType;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads `@MessageType`. Only a project that has message classes needs the annotation on its class path.
@@ -12,15 +13,22 @@ final class MessageTypes {
 
     /// @throws IllegalArgumentException if the class has none
     static String of(Class<?> message) {
+        return find(message)
+                .orElseThrow(() -> new IllegalArgumentException(message.getName() + " has no @MessageType"));
+    }
+
+    /// The type that the outbox gives a payload that has a serializer.
+    static String orClassName(Class<?> message) {
+        return find(message).orElseGet(message::getName);
+    }
+
+    private static Optional<String> find(Class<?> message) {
         for (var annotation : message.getAnnotations()) {
             if (annotation.annotationType().getName().equals(ANNOTATION)) {
-                return ((MessageType) annotation).value();
+                return Optional.of(((MessageType) annotation).value());
             }
         }
-        if (isExternalized(message)) {
-            return message.getSimpleName() + ".v1";
-        }
-        throw new IllegalArgumentException(message.getName() + " has no @MessageType");
+        return isExternalized(message) ? Optional.of(message.getSimpleName() + ".v1") : Optional.empty();
     }
 
     private static boolean isExternalized(Class<?> type) {

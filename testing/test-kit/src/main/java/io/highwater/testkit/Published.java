@@ -1,6 +1,8 @@
 package io.highwater.testkit;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -46,14 +48,22 @@ public final class Published {
         return matching("with key '%s'".formatted(key), record -> record.key().equals(key));
     }
 
+    /// Selects by a binary key.
+    public Published withKeyBytes(byte[] key) {
+        var wanted = key.clone();
+        return matching(
+                "with key 0x" + HexFormat.of().formatHex(key),
+                record -> Arrays.equals(record.keyBytes().orElse(null), wanted));
+    }
+
     /// Selects by CloudEvents type.
     public Published ofType(String type) {
         return matching("of type '%s'".formatted(type), record -> record.type().equals(type));
     }
 
-    /// Selects by the CloudEvents type in the `@MessageType` of a class.
+    /// Selects by the CloudEvents type in the `@MessageType` of a class, or by its name if it has none.
     public Published ofType(Class<?> message) {
-        return ofType(MessageTypes.of(message));
+        return ofType(MessageTypes.orClassName(message));
     }
 
     /// Selects by the value of a header.
@@ -111,12 +121,12 @@ public final class Published {
     }
 
     /// Asserts that there are exactly these messages, in this order, in one partition. Each record must have the
-    /// `@MessageType` of its message, and a payload that equals it.
+    /// [type][#ofType(Class)] of its message, and a payload that equals it.
     public List<PublishedRecord> awaitMessages(Object... messages) {
         return awaitInOrder(
                 "messages",
                 List.of(messages),
-                (record, message) -> record.type().equals(MessageTypes.of(message.getClass()))
+                (record, message) -> record.type().equals(MessageTypes.orClassName(message.getClass()))
                         && message.equals(record.payload(message.getClass())));
     }
 

@@ -4,15 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.testkit.bridge.StoredRecord;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One record of a topic. Immutable.
 public final class PublishedRecord {
     private static final int MAX_SHOWN_CHARS = 300;
+
+    /// What is left of bytes that are no UTF-8, and control characters other than white space.
+    private static final Pattern BINARY = Pattern.compile("[\\x{FFFD}\\p{Cntrl}&&\\S]");
 
     private final StoredRecord record;
     private final Supplier<PayloadFormat> format;
@@ -63,6 +68,16 @@ public final class PublishedRecord {
         return record.headers();
     }
 
+    /// The last value of a header that may be no text; empty if there is none.
+    public Optional<byte[]> headerBytes(String name) {
+        return Optional.ofNullable(record.headerBytes().get(name)).map(bytes -> bytes.clone());
+    }
+
+    /// Whether it has no value, not even an empty one.
+    public boolean isTombstone() {
+        return record.value() == null;
+    }
+
     /// The CloudEvents type, header `ce_type`; empty if there is none.
     public String type() {
         return headers().getOrDefault("ce_type", "");
@@ -86,11 +101,28 @@ public final class PublishedRecord {
     public String toString() {
         var others = headers().entrySet().stream()
                 .filter(header -> !header.getKey().matches("ce_.*|content-type|trace(parent|state)"))
-                .map(header -> " " + header.getKey() + "=" + shown(header.getValue()))
+                .map(header ->
+                        " " + header.getKey() + "=" + shown(record.headerBytes().get(header.getKey())))
                 .collect(Collectors.joining());
         var type = type().isEmpty() ? "" : " type=" + shown(type());
         return "%s-%s@%s key=%s%s value=%s%s"
-                .formatted(topic(), partition(), offset(), shown(key()), type, shown(value()), others);
+                .formatted(
+                        topic(),
+                        partition(),
+                        offset(),
+                        shown(record.key()),
+                        type,
+                        isTombstone() ? "(tombstone)" : shown(record.value()),
+                        others);
+    }
+
+    /// In hexadecimal unless it is text.
+    private static String shown(byte @Nullable [] bytes) {
+        var text = text(bytes);
+        return shown(
+                bytes != null && BINARY.matcher(text).find()
+                        ? "0x" + HexFormat.of().formatHex(bytes)
+                        : text);
     }
 
     private static String shown(String text) {

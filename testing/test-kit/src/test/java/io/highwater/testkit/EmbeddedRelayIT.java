@@ -61,6 +61,20 @@ class EmbeddedRelayIT {
                     .as("a row that is committed counts, even if it is not relayed yet")
                     .hasMessageContaining("but found 1")
                     .hasMessageContaining("hw_reason=INVALID_TOPIC");
+
+            execute("""
+                ALTER TABLE outbox_event ADD headers text, ADD binary_topic text, ADD binary_key text,
+                    ADD binary_content_type text;
+                INSERT INTO outbox_event (binary_topic, message_key, binary_key, type, payload, binary_content_type, headers)
+                VALUES ('loans', NULL, 'AP8=', 'java.lang.Long', 'AP/+', 'application/avro', '{"id": {"base64": "/w=="}}'),
+                    ('loans', NULL, 'AP8=', 'io.highwater.tombstone', '', NULL, NULL)
+                """);
+            var binary = loans.withKeyBytes(new byte[] {0, -1}).await(2);
+            assertThat(binary).extracting(PublishedRecord::isTombstone).containsExactly(false, true);
+            var first = loans.ofType(Long.class).awaitOne();
+            assertThat(first.valueBytes().orElseThrow()).containsExactly(0, -1, -2);
+            assertThat(first.headerBytes("id").orElseThrow()).containsExactly(-1);
+            assertThat(first.toString()).endsWith("key=0x00ff type=java.lang.Long value=0x00fffe id=0xff");
         }
 
         try (var connection = connect();

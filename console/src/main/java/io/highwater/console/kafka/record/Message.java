@@ -83,8 +83,20 @@ public record Message(
         return header("ce_type");
     }
 
-    /// The beginning of the value, on one line.
+    /// `tombstone`, or the value's format and size. Bytes that are no text go by their content type, if they have one.
+    public String valueSummary() {
+        if (payload.format().equals("null")) {
+            return "tombstone";
+        }
+        String contentType = payload.isOpaque() ? header("content-type") : "";
+        return "%s, %s bytes".formatted(contentType.isEmpty() ? payload.format() : contentType, payload.bytes());
+    }
+
+    /// The beginning of a text on one line, or the summary of any other value.
     public String preview() {
+        if (payload.isOpaque()) {
+            return valueSummary();
+        }
         String line = payload.text().replaceAll("\\s+", " ");
         return line.substring(
                 0, line.offsetByCodePoints(0, Math.min(PREVIEW_CHARS, line.codePointCount(0, line.length()))));

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.kafka.support.KafkaNull;
 import org.springframework.util.ClassUtils;
 
 /// The messages that a listener takes: the classes that have a name on the wire, among the parameters of its methods.
@@ -27,9 +28,11 @@ final class TypedRoutes implements Routes {
     private final Map<String, Route> byType;
     private final Set<String> names;
     private final @Nullable Route others;
+    private final @Nullable Route tombstones;
 
     /// @param others for the types that it does not know; null to skip them
-    private TypedRoutes(Map<String, Route> byType, @Nullable Route others) {
+    private TypedRoutes(Map<String, Route> byType, @Nullable Route others, @Nullable Route tombstones) {
+        this.tombstones = tombstones;
         this.others = others;
         this.byType = Map.copyOf(byType);
         this.names = byType.keySet().stream().map(MessageTypes::nameOf).collect(Collectors.toUnmodifiableSet());
@@ -38,22 +41,23 @@ final class TypedRoutes implements Routes {
     static TypedRoutes of(ListenerDeclaration listener) {
         var routes = new HashMap<String, Route>();
         Route others = null;
-        var takesNull = listener.methodForNull().isPresent();
+        var tombstones = listener.methodForNull()
+                .map(method -> new Route(KafkaNull.class, KafkaNull.class, isOnce(method), true));
         for (var method : listener.methods()) {
             var once = isOnce(method);
-            add(method.messageClasses(), once, takesNull, routes);
+            add(method.messageClasses(), once, tombstones.isPresent(), routes);
             if (method.isDefault() && !method.mentionsMessages()) {
                 others = new Route(method.payloadClass(), once);
             }
         }
-        return new TypedRoutes(routes, others);
+        return new TypedRoutes(routes, others, tombstones.orElse(null));
     }
 
     static TypedRoutes of(Receiver receiver) {
         var routes = new HashMap<String, Route>();
         add(receiver.messages(), isOnce(ClassUtils.getUserClass(receiver)), false, routes);
         return new TypedRoutes(
-                routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null);
+                routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null, null);
     }
 
     static boolean isOnce(ListenerMethod method) {
@@ -87,6 +91,11 @@ final class TypedRoutes implements Routes {
     @Override
     public Optional<Route> others() {
         return Optional.ofNullable(others);
+    }
+
+    @Override
+    public Optional<Route> tombstones() {
+        return Optional.ofNullable(tombstones);
     }
 
     @Override

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A record as it was read from the broker.
 ///
-/// @param headers as UTF-8; the last value of each name
+/// @param headers     as UTF-8; the last value of each name
+/// @param headerBytes the same values as they are
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredRecord(
         String topic,
@@ -15,4 +16,5 @@ public record StoredRecord(
         Instant timestamp,
         byte @Nullable [] key,
         byte @Nullable [] value,
-        Map<String, String> headers) {}
+        Map<String, String> headers,
+        Map<String, byte @Nullable []> headerBytes) {}

@@ -115,7 +115,9 @@ final class KitClients {
 
     private static StoredRecord stored(ConsumerRecord<byte[], byte[]> record) {
         var headers = new LinkedHashMap<String, String>();
+        var headerBytes = new HashMap<String, byte @Nullable []>();
         for (var header : record.headers()) {
+            headerBytes.put(header.key(), header.value());
             headers.put(header.key(), header.value() == null ? "" : new String(header.value(), UTF_8));
         }
         return new StoredRecord(
@@ -125,7 +127,8 @@ final class KitClients {
                 Instant.ofEpochMilli(record.timestamp()),
                 record.key(),
                 record.value(),
-                Collections.unmodifiableMap(headers));
+                Collections.unmodifiableMap(headers),
+                headerBytes);
     }
 
     private KafkaConsumer<byte[], byte[]> consumer() {

@@ -74,9 +74,10 @@ final class OutboxTable implements AutoCloseable {
         return outboxes.entrySet().stream().findFirst().orElse(Map.entry("public.outbox_event", "outbox"));
     }
 
-    /// The topic of every committed row, by the row's id.
+    /// The topic of every committed row, by the row's id. Through JSON, because a table may lack `binary_topic`.
     Map<String, String> topicsById() {
-        return query("SELECT id, coalesce(topic, '') FROM " + published().getKey());
+        return query("SELECT id, coalesce(topic, to_jsonb(o) ->> 'binary_topic', '') FROM %s o"
+                .formatted(published().getKey()));
     }
 
     /// Drops the kit's slots of this database that no relay reads. That includes those of a JVM that was killed, which

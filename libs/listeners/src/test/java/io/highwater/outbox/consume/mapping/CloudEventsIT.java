@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.contracts.MessageType;
 import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.consume.annotation.RecordMapping;
 import java.math.BigDecimal;
 import java.util.Base64;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -13,6 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.kafka.annotation.KafkaHandler;
@@ -68,6 +71,8 @@ class CloudEventsIT extends RecordsFixture {
         send("f", "[]", "content-type", "application/cloudevents-batch+json");
         send("g", "{'amount': 1}");
         send("h", null);
+        send("i", null, "ce_id", "9", "ce_type", "io.highwater.tombstone");
+        send("j", "bytes", "ce_id", "10", "ce_type", "Opened.v1", STRUCTURED[0], STRUCTURED[1]); // skipped
         send(null, "{'amount': 7}", "ce_id", "7", "ce_type", "Paid.v1");
 
         application(Till.class).run(_ -> {
@@ -79,7 +84,8 @@ class CloudEventsIT extends RecordsFixture {
                     "BigDecimal",
                     "cloudevents-batch+json is not supported",
                     "ce_id is missing",
-                    "ce_id is missing");
+                    "ce_id is missing",
+                    "the record is a tombstone");
         });
         assertThat(log).contains("moved a message").doesNotContain("diagnosis");
     }
@@ -101,6 +107,24 @@ class CloudEventsIT extends RecordsFixture {
         application(OptionalPayload.class).run(_ -> {
             awaitEffects("null null", "Paid[amount=3] north");
             assertDeadLetters("too large");
+        });
+    }
+
+    @RecordMapping(idField = "amount")
+    static class MappedOptionalPayload extends OptionalPayload {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {OptionalPayload.class, MappedOptionalPayload.class})
+    @Tag("full")
+    void aTombstoneOfAnOutboxArrivesOnceAndAnEmptyValueIsNone(Class<?> listener) {
+        send("a", null, "ce_id", "1", "ce_type", "io.highwater.tombstone");
+        send("a", null, "ce_id", "1", "ce_type", "io.highwater.tombstone");
+        send("b", "", "ce_id", "2", "ce_type", "Paid.v1");
+        send("c", "{'amount': 3}", "ce_id", "3", "ce_type", "Paid.v1");
+
+        application(listener).run(_ -> {
+            awaitEffects("null null", "Paid[amount=3] null");
+            assertDeadLetters("Paid.v1 has no data");
         });
     }
 

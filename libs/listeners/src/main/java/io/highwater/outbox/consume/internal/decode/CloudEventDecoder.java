@@ -16,13 +16,22 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
         var event = CloudEventRecord.of(record);
         // Without a type, reading the envelope throws, and says what is missing.
         var type = event.type().orElseGet(() -> envelopeOf(event.inBinaryMode()).type());
-        return routes.find(record.topic(), type).map(route -> {
+        return routeOf(record, type).map(route -> {
             Records.refuseReference(record);
             var unwrapped = event.inBinaryMode();
             var envelope = envelopeOf(unwrapped);
-            var payload = route.type() == Envelope.class ? envelope : route.decode(envelope.payload(), type, payloads);
+            var payload = route.type() == Envelope.class ? envelope : route.decode(unwrapped.value(), type, payloads);
             return new Delivery(record, unwrapped, envelope, payload, route.once());
         });
+    }
+
+    private Optional<Routes.Route> routeOf(ConsumerRecord<byte[], byte[]> record, String type) {
+        if (!CloudEventRecord.isTombstone(record)) {
+            return routes.find(record.topic(), type);
+        }
+        return Optional.of(routes.tombstones()
+                .or(() -> routes.find(record.topic(), type))
+                .orElseThrow(Routes::unexpectedTombstone));
     }
 
     private static Envelope envelopeOf(ConsumerRecord<byte[], byte[]> binary) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
+import io.highwater.outbox.internal.row.Row;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -34,15 +35,34 @@ record CloudEventRecord(
     static CloudEventRecord of(ConsumerRecord<byte[], byte[]> record) {
         var mediaType = mediaTypeOf(record);
         if (mediaType.equals(JSON_FORMAT) && record.value() != null) {
-            var value = Records.parse(record.value(), "the CloudEvent");
-            // A producer in binary mode may have set the wrong content type.
-            return new CloudEventRecord(record, hasAttributes(record) && !value.has("specversion") ? null : value);
+            return new CloudEventRecord(record, structuredOf(record));
         }
         if (mediaType.startsWith("application/cloudevents") && record.value() != null && !hasAttributes(record)) {
             throw new UndecodableMessageException(
                     "%s is not supported, only %s and binary mode".formatted(mediaType, JSON_FORMAT));
         }
         return new CloudEventRecord(record, null);
+    }
+
+    /// Null if a producer in binary mode has set the wrong content type.
+    private static @Nullable JsonNode structuredOf(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            var value = Records.parse(record.value(), "the CloudEvent");
+            return hasAttributes(record) && !value.has("specversion") ? null : value;
+        } catch (UndecodableMessageException e) {
+            if (hasAttributes(record)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /// Whether an outbox has sent it to delete its key. Its type stands for no class.
+    static boolean isTombstone(ConsumerRecord<?, ?> record) {
+        return record.value() == null
+                && Records.header(record, TYPE)
+                        .filter(Row.TOMBSTONE_TYPE::equals)
+                        .isPresent();
     }
 
     /// By its headers alone.

@@ -45,7 +45,7 @@ record MappedRecordDecoder(
                 .flatMap(header -> Records.header(event.record(), header).stream())
                 .findFirst()
                 .or(() -> event.type().filter(any -> isCloudEvent));
-        if (record.value() == null && !isCloudEvent) {
+        if (record.value() == null && (!isCloudEvent || CloudEventRecord.isTombstone(record))) {
             return decodeTombstone(record, event.record(), type);
         }
         return routes.find(record.topic(), type, deserializer.isPresent()).map(route -> {
@@ -60,8 +60,7 @@ record MappedRecordDecoder(
                 throw new UndecodableMessageException("the record's value is empty");
             }
             // Debezium sends a row without a payload as a tombstone only if it is told to.
-            var payload = (isCloudEvent ? route : route.withoutNull())
-                    .decode(Records.orEmpty(unwrapped.value()), name, payloads);
+            var payload = (isCloudEvent ? route : route.withoutNull()).decode(unwrapped.value(), name, payloads);
             return deliveryOf(record, unwrapped, type, payload, route);
         });
     }
@@ -72,17 +71,13 @@ record MappedRecordDecoder(
         var route = routes.forTombstones();
         if (route.isEmpty()
                 && type.isPresent()
+                && !CloudEventRecord.isTombstone(record)
                 && routes.find(record.topic(), type, deserializer.isPresent()).isEmpty()) {
             return Optional.empty();
         }
         Records.refuseReference(record);
         return Optional.of(deliveryOf(
-                record,
-                unwrapped,
-                type,
-                KafkaNull.INSTANCE,
-                route.orElseThrow(() -> new UndecodableMessageException(
-                        "the record is a tombstone, and the listener takes no @Payload(required = false)"))));
+                record, unwrapped, type, KafkaNull.INSTANCE, route.orElseThrow(Routes::unexpectedTombstone)));
     }
 
     private Delivery deliveryOf(

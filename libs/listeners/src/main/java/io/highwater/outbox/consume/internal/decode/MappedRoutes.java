@@ -20,7 +20,6 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.annotation.KafkaHandler;
-import org.springframework.kafka.support.KafkaNull;
 import org.springframework.util.ClassUtils;
 
 /// Chooses the payload class for a record of any producer, whose type may be unknown or lack a version. A class is
@@ -36,7 +35,6 @@ public final class MappedRoutes {
     private final ListenerDeclaration listener;
     private final Routes named;
     private final boolean hasHandlers;
-    private final Optional<Route> tombstones;
     private final Map<Class<?>, Route> declared = new LinkedHashMap<>();
     private final Map<String, Route> unnamed = new HashMap<>();
     private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
@@ -47,12 +45,10 @@ public final class MappedRoutes {
         this.listener = listener;
         this.named = named;
         this.hasHandlers = listener.any(method -> method.has(KafkaHandler.class));
-        this.tombstones = listener.methodForNull()
-                .map(method -> new Route(KafkaNull.class, KafkaNull.class, isOnce.test(method), true));
+        var takesNull = named.tombstones().isPresent();
         for (var method : listener.methods()) {
             method.messageTypes()
-                    .forEach(type -> add(
-                            new Route(type.toClass(), type.getType(), isOnce.test(method), tombstones.isPresent())));
+                    .forEach(type -> add(new Route(type.toClass(), type.getType(), isOnce.test(method), takesNull)));
         }
     }
 
@@ -134,7 +130,7 @@ public final class MappedRoutes {
 
     /// Empty unless a method asks for them.
     Optional<Route> forTombstones() {
-        return tombstones;
+        return named.tombstones();
     }
 
     Set<String> types(String topic) {

@@ -7,6 +7,7 @@ import io.highwater.outbox.UndecodableMessageException;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.KafkaNull;
 
 /// What a listener handles.
@@ -27,6 +28,11 @@ public interface Routes {
         return Optional.empty();
     }
 
+    /// For the records that delete their key, whatever its type; empty unless a method asks for them.
+    default Optional<Route> tombstones() {
+        return Optional.empty();
+    }
+
     /// @param type        the class of its payload
     /// @param genericType the same, with its arguments
     /// @param once        whether a repeated delivery is passed over
@@ -40,20 +46,26 @@ public interface Routes {
             return new Route(type, genericType, once, false);
         }
 
-        /// @param data empty for an event without any
+        /// @param value null for an event without data. An empty one is no deletion
         /// @param name of the type, for errors
         /// @throws UndecodableMessageException when the data is not of this class
-        Object decode(byte[] data, String name, PayloadReader payloads) {
+        Object decode(byte @Nullable [] value, String name, PayloadReader payloads) {
             // An event without fields has no data either, and must not pass for a deletion.
             var hasNoFields = type.isRecord() && type.getRecordComponents().length == 0;
-            if (data.length == 0 && takesNull && !hasNoFields) {
+            if (value == null && takesNull && !hasNoFields) {
                 return KafkaNull.INSTANCE;
             }
+            var data = Records.orEmpty(value);
             if (type == byte[].class) {
                 return data;
             }
             return type == String.class ? new String(data, UTF_8) : payloads.read(data, name, genericType);
         }
+    }
+
+    static UndecodableMessageException unexpectedTombstone() {
+        return new UndecodableMessageException(
+                "the record is a tombstone, and the listener takes no @Payload(required = false)");
     }
 
     static UndecodableMessageException unknownVersion(String type) {
