@@ -10,9 +10,10 @@
 
   <artifactId>other-systems</artifactId>
   <name>Highwater :: Examples :: Other Systems</name>
-  <description>Listeners for plain JSON, CloudEvents, Debezium's outbox router, Avro, Protobuf and tombstones</description>
+  <description>Reads plain JSON, CloudEvents and Debezium's outbox router; reads and publishes Avro, Protobuf and tombstones</description>
 
   <properties>
+    <apicurio.version>3.1.7</apicurio.version>
     <avro.version>1.12.2</avro.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -48,6 +49,33 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- A test starts the relay's jar, which must be built before it. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>outbox-relay</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- A serializer with a schema registry, without the HTTP client that a mock replaces. -->
+    <dependency>
+      <groupId>io.apicurio</groupId>
+      <artifactId>apicurio-registry-avro-serde-kafka</artifactId>
+      <version>${apicurio.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.vertx</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The producers of the test. -->
     <dependency>

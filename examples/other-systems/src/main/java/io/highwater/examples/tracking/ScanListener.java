@@ -13,18 +13,22 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Stores each scan once, whichever system has published it.
+/// Stores each scan once, whichever system has published it, and passes the news on.
 @Component
 class ScanListener {
     private static final Logger LOG = LoggerFactory.getLogger(ScanListener.class);
 
     private final JdbcClient jdbc;
+    private final ParcelPublisher publisher;
 
-    ScanListener(JdbcClient jdbc) {
+    ScanListener(JdbcClient jdbc, ParcelPublisher publisher) {
         this.jdbc = jdbc;
+        this.publisher = publisher;
     }
 
     record Scan(String parcel, String depot) {}
+
+    record Delivery(String parcel) {}
 
     @MessageType("com.example.parcel.scanned")
     record ParcelScanned(String parcel, String depot) {}
@@ -59,6 +63,12 @@ class ScanListener {
         store(scan.getParcel(), scan.getDepot());
     }
 
+    @KafkaListener(groupId = "tracking-deliveries", topics = "deliveries")
+    @RecordMapping
+    void onDelivery(Delivery delivery) {
+        publisher.delivered(delivery.parcel());
+    }
+
     private void store(String parcel, String depot) {
         var city = jdbc.sql("SELECT city FROM depot WHERE code = ?")
                 .param(depot)
@@ -68,6 +78,7 @@ class ScanListener {
         jdbc.sql("INSERT INTO scan (parcel, city) VALUES (?, ?)")
                 .params(parcel, city)
                 .update();
+        publisher.moved(parcel, city);
         AfterCommit.run(() -> LOG.info("Parcel {} is in {}", LogText.of(parcel), LogText.of(city)));
     }
 }
