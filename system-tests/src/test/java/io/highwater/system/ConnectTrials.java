@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -97,12 +96,7 @@ class ConnectTrials {
 
     private static String content(ConsumerRecord<byte[], byte[]> record) {
         var headers = new TreeMap<String, String>();
-        record.headers().forEach(header -> {
-            if (header.value() != null) {
-                headers.put(header.key(), new String(header.value(), UTF_8));
-            }
-        });
-        headers.compute("ce_time", (_, time) -> Instant.parse(time).toString());
+        record.headers().forEach(header -> headers.put(header.key(), new String(header.value(), UTF_8)));
         return record.partition() + " " + new String(record.value(), UTF_8) + " " + headers;
     }
 
